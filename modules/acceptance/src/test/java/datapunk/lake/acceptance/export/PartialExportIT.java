@@ -9,6 +9,7 @@ import datapunk.lake.acceptance.support.LakeHttp.Upload;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.testkit.Await;
@@ -74,7 +75,7 @@ class PartialExportIT {
 
     @BeforeAll
     static void start() {
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        lake = PackageLake.newAccount();
         http = new LakeHttp(lake);
     }
 
@@ -126,12 +127,7 @@ class PartialExportIT {
         lake.settle();
         var hidden = new JsonObject(http.text("/api/export?kind=mail&from=2019-04-21&to=2019-04-22"));
         var id = new ItemId(hidden.getInstant("time").toEpochMilli(), UUID.fromString(hidden.getString("id")));
-        MemberLake.json(
-                200,
-                new MemberLake(lake)
-                        .post(
-                                "/api/items/hide",
-                                JsonObject.of("ids", List.of(id.text())).encode()));
+        MemberLake.json(200, http.post("/api/items/hide", JsonObject.of("ids", List.of(id.text()))));
         Await.until(
                 "the emails are located", () -> !http.json("/api/media/status").getBoolean("locating"));
 

@@ -80,6 +80,10 @@ class WholeExportIT {
                 elsewhen.JPG,AQ1x0sampleChecksumNumber002,no,no,no,'Saturday May 4,2019 9:05 AM GMT',3
                 """);
         addText("iCloud Photos/Albums/Garden.csv", "imgName\nIMG_0001.JPG\nelsewhen.JPG\n");
+        addText("Takeout/Keep/List.json", """
+                {'title':'List','textContent':'Milk','isPinned':false,'isTrashed':false,'createdTimestampUsec':1720000000000000,
+                 'attachments':[{'filePath':'receipt.jpg','mimetype':'image/jpeg'}]}""");
+        files.put("Takeout/Keep/receipt.jpg", drawUndated(12));
         addText("Takeout/Settings.json", """
                 {'modifiedTime':'2020-01-01T00:00:00Z','deviceSettings':[{'deviceTag':-19,'devicePrettyName':'New phone'},
                  {'deviceTag':7,'devicePrettyName':'elsewhen'}]}""");
@@ -153,9 +157,11 @@ class WholeExportIT {
             lake.switchToNewAccount();
             http.upload(new LakeHttp.Upload(export.file()));
             lake.settle();
-            assertEquals(expected, describePhotos(""), export.file()::toString);
+            assertEquals(expected, describePhotos("from=1900-01-01"), export.file()::toString);
             assertTrue(new MediaLake(lake).bytes("/api/media/" + findPhoto("scan") + "/original").length > 0);
         }
+        assertEquals(List.of("receipt.jpg"), listTitles("undated=true"), "the attachment of a note");
+        assertTrue(exports.getLast().entries().keySet().stream().anyMatch(name -> name.endsWith("/receipt.jpg")));
         assertEquals(List.of("New phone"), ApiAccount.list(http.json("/api/devices"), "devices", "label"));
     }
 }

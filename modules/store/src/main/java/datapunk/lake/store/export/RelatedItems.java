@@ -6,9 +6,12 @@ import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Statements;
+import datapunk.lake.store.removal.expansion.FileUses;
+import datapunk.lake.store.removal.expansion.Part;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,14 +48,25 @@ final class RelatedItems {
     }
 
     private static ItemId readId(ResultSet row) throws SQLException {
-        long time = row.getLong(1);
-        return new ItemId(time == Long.MIN_VALUE ? ItemId.NO_TIME : time, row.getObject(2, UUID.class));
+        return toId(row.getLong(1), row.getObject(2, UUID.class));
+    }
+
+    private static ItemId toId(long stored, UUID id) {
+        return new ItemId(stored == Long.MIN_VALUE ? ItemId.NO_TIME : stored, id);
     }
 
     ExportApi.Related find() throws SQLException {
+        List<UUID> items = new ArrayList<>(selected);
+        List<Part> owners = Part.read(statements, "related_owners", first, last, shard);
+        for (FileUses.UsedFile file : new FileUses(statements.connection(), shard).ofOwners(owners, List.of())) {
+            related.put(
+                    toId(file.part().time(), file.part().id()),
+                    file.part().stream().kind());
+            items.add(file.part().id());
+        }
         Set<String> folders = new HashSet<>();
         statements
-                .query("related_photos", shard, first, last, selected.toArray(UUID[]::new))
+                .query("related_photos", shard, first, last, items.toArray(UUID[]::new))
                 .forEach(row -> {
                     related.put(readId(row), ObservationKind.MEDIA);
                     if (row.getArray(3) != null) {
