@@ -58,6 +58,15 @@ final class Household implements AutoCloseable {
     private final LakeUnderTest lake;
 
     Household(Path folder) throws IOException, SQLException {
+        this(folder, Optional.empty());
+    }
+
+    /** One in which only Anna has data, and her items have this word instead of her own. */
+    static Household ofAnna(Path folder, String mark) throws IOException, SQLException {
+        return new Household(folder, Optional.of(mark));
+    }
+
+    private Household(Path folder, Optional<String> mark) throws IOException, SQLException {
         data = folder.resolve("data");
         // The lake generates its sample archive only if there is none, and that would take seconds.
         Files.write(
@@ -84,13 +93,17 @@ final class Household implements AutoCloseable {
                 ? ScriptedModel.text("See [r1].")
                 : ScriptedModel.toolCall("search", "{\"query\":\"ramen\",\"kinds\":[\"mail\"]}"));
         administrator.own("PUT /api/ask/model", "{'url':'{modelUrl}','model':'m'}");
-        for (Account member : members()) {
+        List<Account> owners = mark.isPresent() ? List.of(anna) : members();
+        for (Account member : owners) {
+            member.put("mark", mark.orElse(member.get("word")));
             new Belongings(member, lake.database())
                     .add(folder, Files.readString(data.resolve("place")).strip());
         }
         // Only one member has them, because they prevent the removal of a kind of data.
-        new Belongings(anna, lake.database()).addPausedImports();
-        for (Account member : members()) {
+        if (mark.isEmpty()) {
+            new Belongings(anna, lake.database()).addPausedImports();
+        }
+        for (Account member : owners) {
             settle(member);
             Belongings.findIds(member);
         }

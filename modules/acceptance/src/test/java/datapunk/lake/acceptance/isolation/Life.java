@@ -22,7 +22,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The files of a member. All members have the same days, feeds, file names and message IDs, so that a query without its
- * account condition joins their rows. They differ in a word, in their towns, in their figures and in one year.
+ * account condition joins their rows. They differ in a word, in their towns, in their figures and in one year. The
+ * items have that word as {@code mark}, so that it can be another one.
  */
 final class Life {
     private static final Instant START = Instant.parse("2019-04-01T00:00:00Z");
@@ -33,22 +34,22 @@ final class Life {
 
     private static final String MAIL = """
             From a@example.org Tue Apr  2 09:00:00 2019
-            From: {word} Holm <holm@example.org>
+            From: {mark} Holm <holm@example.org>
             Message-ID: <first@example.org>
             Date: 2 Apr 2019 09:00:00 +0000
-            Subject: Ramen with {word}
-            X-Gmail-Labels: Inbox,{word}
+            Subject: Ramen with {mark}
+            X-Gmail-Labels: Inbox,{mark}
             Content-Type: multipart/mixed; boundary=b
 
             --b
             Content-Type: text/plain
 
-            The soup of {word} is ready.
+            The soup of {mark} is ready.
             --b
             Content-Type: text/plain
-            Content-Disposition: attachment; filename={word}.txt
+            Content-Disposition: attachment; filename={mark}.txt
 
-            The recipe of {word}
+            The recipe of {mark}
             --b--
 
             From a@example.org Wed Apr  3 09:00:00 2019
@@ -56,12 +57,12 @@ final class Life {
             Message-ID: <second@example.org>
             In-Reply-To: <first@example.org>
             Date: 3 Apr 2019 09:00:00 +0000
-            Subject: Re: Ramen with {word}
+            Subject: Re: Ramen with {mark}
 
-            A table for {word}.
+            A table for {mark}.
 
             From a@example.org Thu Apr  4 09:00:00 2019
-            From: Pen friend {word} <pen@example.org>
+            From: Pen friend {mark} <pen@example.org>
             To: holm@example.org
             Date: 4 Apr 2019 09:00:00 +0000
             Subject: A letter
@@ -80,13 +81,13 @@ final class Life {
             Content-Type: text/html
 
             <script type="application/ld+json">{"@type": "EventReservation", "reservationNumber": "R1",
-            "reservationFor": {"name": "Concert of {word}", "startDate": "2019-04-04T19:00:00Z"}}</script>
+            "reservationFor": {"name": "Concert of {mark}", "startDate": "2019-04-04T19:00:00Z"}}</script>
 
             """;
     private static final String CARD = """
             BEGIN:VCARD
             VERSION:3.0
-            FN:{word} Holm
+            FN:{mark} Holm
             EMAIL:holm@example.org
             BDAY:{year}-05-05
             END:VCARD
@@ -97,15 +98,15 @@ final class Life {
             BEGIN:VEVENT
             UID:1
             DTSTART:20190402T170000Z
-            SUMMARY:Dinner with {word}
-            LOCATION:Kitchen of {word}
+            SUMMARY:Dinner with {mark}
+            LOCATION:Kitchen of {mark}
             ATTENDEE:mailto:holm@example.org
-            ATTENDEE;CN=Pen friend {word}:mailto:pen@example.org
+            ATTENDEE;CN=Pen friend {mark}:mailto:pen@example.org
             END:VEVENT
             BEGIN:VEVENT
             UID:2
             DTSTART:{year}0505T120000Z
-            SUMMARY:Birthday of {word}
+            SUMMARY:Birthday of {mark}
             END:VEVENT
             END:VCALENDAR
             """;
@@ -127,11 +128,11 @@ final class Life {
             """;
     private static final String STATEMENT = """
             Type,Product,Started Date,Completed Date,Description,Amount,Fee,Currency,State,Balance
-            CARD_PAYMENT,Current,2019-04-02 12:31:00,2019-04-03 09:02:41,Bakery of {word},-{steps}.50,0.00,EUR,COMPLETED,1.00
+            CARD_PAYMENT,Current,2019-04-02 12:31:00,2019-04-03 09:02:41,Bakery of {mark},-{steps}.50,0.00,EUR,COMPLETED,1.00
             """;
     private static final String VISIT = """
             {'timelineObjects':[{'placeVisit':{'location':{'latitudeE7':{latE7},'longitudeE7':{lonE7},'placeId':'p',
-             'name':'House of {word}'},
+             'name':'House of {mark}'},
              'duration':{'startTimestamp':'2019-04-02T18:00:00Z','endTimestamp':'2019-04-02T23:00:00Z'}}}]}""";
 
     private final Account member;
@@ -154,31 +155,31 @@ final class Life {
                         + IntStream.range(0, member.number)
                                 .mapToObj(NEIGHBOUR::formatted)
                                 .collect(Collectors.joining()));
-        life.add("WhatsApp Chat with Holm {word}.txt", "20/04/2019, 09:15 - Holm: A walk with {word}\n");
+        life.add("WhatsApp Chat with Holm {mark}.txt", "20/04/2019, 09:15 - Holm: A walk with {mark}\n");
         life.add("StreamingHistory0.json", """
-                [{"endTime": "2019-04-05 18:00", "artistName": "{word}", "trackName": "Tune", "msPlayed": 90000}]""");
+                [{"endTime": "2019-04-05 18:00", "artistName": "{mark}", "trackName": "Tune", "msPlayed": 90000}]""");
         life.add(
                 "ViewingActivity.csv",
-                "Profile Name,Start Time,Duration,Title\n{word},2019-04-05 20:00:00,00:45:00,Dark\n");
+                "Profile Name,Start Time,Duration,Title\n{mark},2019-04-05 20:00:00,00:45:00,Dark\n");
         life.addWebActivity();
         life.add("account-statement.csv", STATEMENT);
-        life.add("spending.csv", "Date,Description,Amount\n2019-04-02,Kiosk of {word},-2.50\n");
+        life.add("spending.csv", "Date,Description,Amount\n2019-04-02,Kiosk of {mark},-2.50\n");
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         if (member.get("lastTopic").equals("tasks")) {
             life.add("tasks.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:3\nSUMMARY:Sweep\nEND:VTODO\nEND:VCALENDAR\n");
         }
-        life.files.put("Takeout/Drive/ticket.pdf", PdfWriter.write(member.fill("The ticket of {word}")));
+        life.files.put("Takeout/Drive/ticket.pdf", PdfWriter.write(member.fill("The ticket of {mark}")));
         life.add("apple_health_export/export.xml", HEALTH);
         life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);
-        life.add("Takeout/Google Photos/Album/metadata.json", "{'albumData':{'title':'Album of {word}'}}");
+        life.add("Takeout/Google Photos/Album/metadata.json", "{'albumData':{'title':'Album of {mark}'}}");
         String taken = member.fill("{year}-05-05T12:00:00Z");
         try (InputStream clip = Life.class.getResourceAsStream("/photos/clip.mp4")) {
             byte[] video = Objects.requireNonNull(clip).readAllBytes();
             life.addMedia("clip.mp4", "2019-04-02T19:00:00Z", video);
             var motionPhoto = new ByteArrayOutputStream();
-            motionPhoto.write(TestPhoto.at(taken).withXmp(TestXmp.face(member.fill("{word} Holm"))));
+            motionPhoto.write(TestPhoto.at(taken).withXmp(TestXmp.face(member.fill("{mark} Holm"))));
             motionPhoto.write(video);
-            life.addMedia("{word}.jpg", taken, motionPhoto.toByteArray());
+            life.addMedia("{mark}.jpg", taken, motionPhoto.toByteArray());
         }
         return zip(life.files);
     }
@@ -203,13 +204,13 @@ final class Life {
 
     private void addWebActivity() {
         add("tweets.js", """
-                window.YTD.tweets.part0 = [{'tweet':{'id_str':'1','full_text':'A post by {word}',
+                window.YTD.tweets.part0 = [{'tweet':{'id_str':'1','full_text':'A post by {mark}',
                  'created_at':'Sat Apr 06 10:00:00 +0000 2019'}}]""");
         add("Takeout/My Activity/Search/MyActivity.json", """
-                [{'header':'Search','title':'Searched for {word}','titleUrl':'https://www.google.com/search?q={word}',
+                [{'header':'Search','title':'Searched for {mark}','titleUrl':'https://www.google.com/search?q={mark}',
                  'time':'2019-04-06T11:00:00Z','products':['Search']}]""");
         add("Takeout/Chrome/BrowserHistory.json", """
-                {'Browser History':[{'page_transition':'LINK','title':'A page about {word}','url':'https://blog.example/',
+                {'Browser History':[{'page_transition':'LINK','title':'A page about {mark}','url':'https://blog.example/',
                  'client_id':'a','time_usec':1554552000000000}]}""");
     }
 
@@ -220,14 +221,14 @@ final class Life {
     /** The member's word follows the bytes of the file, in the form of an MP4 box that players skip. */
     private void addMedia(String name, String time, byte[] content) {
         String path = "Takeout/Google Photos/Album/" + name;
-        byte[] word = member.get("word").getBytes(UTF_8);
+        byte[] word = member.get("mark").getBytes(UTF_8);
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(content);
         bytes.writeBytes(new byte[] {0, 0, 0, (byte) (8 + word.length), 'f', 'r', 'e', 'e'});
         bytes.writeBytes(word);
         files.put(member.fill(path), bytes.toByteArray());
         add(path + ".json", """
-                {'title':'%s','description':'A picture of {word}','photoTakenTime':{'timestamp':'%d'},
+                {'title':'%s','description':'A picture of {mark}','photoTakenTime':{'timestamp':'%d'},
                  'geoData':{'latitude':{lat},'longitude':{lon}}}""".formatted(name, Instant.parse(time).getEpochSecond()));
     }
 

@@ -43,10 +43,16 @@ public final class RereadApi {
     public static final Call<ListStatements, StatementReadings> LIST_STATEMENTS =
             new Call<>("store.readings.statements", SHORT);
 
-    /** The files that an import was given. There are none if it is unknown. */
-    public static final Call<StoreApi.ReadImport, ImportInputs> LIST_INPUTS = new Call<>("store.import.inputs", SHORT);
+    /**
+     * The files that an import was given, for showing the content of one. There are none if it is unknown. Fault {@code
+     * file-hidden} if all records of that file are hidden.
+     */
+    public static final Call<ShowFile, ImportInputs> LIST_INPUTS = new Call<>("store.import.inputs", SHORT);
 
     private RereadApi() {}
+
+    /** Names a file of an import by its path in the report. */
+    public record ShowFile(Owner owner, UUID id, String path) implements BusMessage {}
 
     /** See {@link #LACKS_AREAS}. */
     public record AreasLacking(boolean value) implements BusMessage {}

@@ -6,7 +6,6 @@ import datapunk.lake.bus.ingest.StatementApi;
 import datapunk.lake.bus.ingest.StatementApi.PreviewStatement;
 import datapunk.lake.bus.ingest.StatementApi.StatementPreview;
 import datapunk.lake.bus.store.RereadApi;
-import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.source.InputFile;
@@ -43,7 +42,7 @@ public final class StatementVerticle extends VerticleBase {
         } catch (IllegalArgumentException e) {
             throw Fault.user("option-invalid", String.valueOf(e.getMessage())).exception();
         }
-        return bus.ask(RereadApi.LIST_INPUTS, new StoreApi.ReadImport(asked.owner(), asked.id()))
+        return bus.ask(RereadApi.LIST_INPUTS, new RereadApi.ShowFile(asked.owner(), asked.id(), asked.path()))
                 .compose(found -> vertx.executeBlocking(
                         () -> read(findInput(found.inputs(), asked.path()), asked.path(), options), false));
     }

@@ -187,8 +187,10 @@ public final class Ledgers {
         long rejected = row.getLong(13);
         Map<String, Long> observations = numbers(row.getJsonObject(18));
         observations.keySet().removeAll(Arrays.asList(row.getArrayOfStrings(25)));
+        // A name can tell what a file holds, such as the other person of a chat.
+        boolean isHidden = Boolean.TRUE.equals(row.getBoolean("is_hidden"));
         return new FileLine(
-                row.getString(7),
+                isHidden ? "hidden-file-" + (row.getInteger(6) + 1) : row.getString(7),
                 row.getString(8),
                 status(row.getString(9)),
                 new Counts(stored + duplicate + superseded + rejected, stored, duplicate, superseded, rejected),
@@ -196,7 +198,7 @@ public final class Ledgers {
                 numbers(row.getJsonObject(17)),
                 observations,
                 row.getBoolean(14),
-                Optional.ofNullable(row.getString(15)),
+                Optional.ofNullable(row.getString(15)).filter(_ -> !isHidden),
                 row.getLong(16),
                 Optional.ofNullable(row.getUUID(22)),
                 fewer(observations, row.getJsonObject(23)),

@@ -129,7 +129,8 @@ public final class Schema {
             "V114_removal_log",
             "V115_deleted_notes",
             "V116_removal_holds",
-            "V117_rewritten_files");
+            "V117_rewritten_files",
+            "V118_hidden_readings");
 
     private Schema() {}
 

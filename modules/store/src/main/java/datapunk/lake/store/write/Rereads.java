@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.RereadApi.Cause;
 import datapunk.lake.bus.store.RereadApi.ConfirmUnread;
@@ -114,7 +115,12 @@ record Rereads(WriteConnections connections) {
                         row.getObject(1, UUID.class), row.getString(2), StoredJson.options(row.getString(3))))));
     }
 
-    RereadApi.ImportInputs listInputs(StoreApi.ReadImport asked) throws SQLException {
+    RereadApi.ImportInputs listInputs(RereadApi.ShowFile asked) throws SQLException {
+        if (connections.read(c -> new Statements(c, Rereads.class)
+                .returnsRow("path_hidden", asked.owner().shard(), asked.id(), asked.path()))) {
+            throw Fault.user("file-hidden", "This file is hidden. Restore it in Settings › Your data first.")
+                    .exception();
+        }
         return new RereadApi.ImportInputs(connections.read(c -> new Statements(c, Rereads.class)
                 .query("import_inputs", asked.owner().shard(), asked.id())
                 .first(row -> StoredJson.inputs(row.getString(1)))

@@ -26,7 +26,8 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
                 from jsonb_path_query(i.given, '$[*] ? (exists(@.from))') g
                 where original_key(g) <> all (i.dropped)) end,
        case when f.is_first is not false then i.gained end, i.gained_first, i.gained_last,
-       i.automatic
+       i.automatic,
+       case when exists (select from hidden_item where shard_key = $1) then reading_is_hidden($1, f.reading_id) end as is_hidden
 from (
     select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
     from import

@@ -43,6 +43,19 @@ class PositionRedactorTest {
         assertEquals("{\"positionDeleted\":true,\"url\":\"u\"}", redacted.attributes());
     }
 
+    @Test
+    void aBookingLosesItsAddressAlsoIfItsPositionIsAlreadyGone() {
+        String attributes = """
+                {"positionDeleted":true,"town":"Porto","country":"PT","seller":"Stays","reference":"R1"}""";
+        Texts texts = Texts.of("Casa Lume", "Rua Nova 3, 4050 Porto, PT\nStays\nR1");
+        Item redacted = PositionRedactor.redact(
+                        item("mail.bookings", ObservationKind.BOOKING, Optional.empty(), texts, attributes))
+                .orElseThrow();
+        assertEquals(Texts.of("Casa Lume", "Stays\nR1"), redacted.texts());
+        assertEquals("{\"positionDeleted\":true,\"reference\":\"R1\",\"seller\":\"Stays\"}", redacted.attributes());
+        assertEquals(Optional.empty(), PositionRedactor.redact(redacted));
+    }
+
     private static Item search(String attributes) {
         return item("google.activity", ObservationKind.SEARCH, Optional.empty(), Texts.of("ramen", ""), attributes);
     }

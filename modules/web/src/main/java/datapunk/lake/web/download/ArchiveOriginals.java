@@ -64,6 +64,7 @@ final class ArchiveOriginals {
     private final Owner owner;
     private final ExportZip zip;
     private final OriginalStore store;
+    private final boolean isPartial;
     private final Predicate<ItemId> filter;
     private final List<ExportApi.UploadedFile> uploads;
     private final Set<String> includedUploads = new HashSet<>();
@@ -82,6 +83,7 @@ final class ArchiveOriginals {
         this.owner = progress.owner();
         this.zip = zip;
         this.store = store;
+        this.isPartial = filter.isPresent();
         this.filter = filter.orElse(_ -> true);
         this.uploads = filter.isPresent()
                 ? List.of()
@@ -167,6 +169,10 @@ final class ArchiveOriginals {
                 throw e;
             }
             boolean hidden = e.fault().code().equals("media-unknown");
+            if (hidden && isPartial) { // only the export of the whole account may name it
+                progress.expect(0, -1);
+                return;
+            }
             omit(
                     item.path(),
                     hidden ? "hidden" : e.fault().code(),
