@@ -218,8 +218,13 @@ public final class StoreApi {
         }
     }
 
-    /** Asks for one import. */
-    public record ReadImport(Owner owner, UUID id) implements BusMessage {}
+    /** Asks for one import. A report for the user, like the list, does not name files whose records are all hidden. */
+    public record ReadImport(Owner owner, UUID id, boolean isForUser) implements BusMessage {
+        /** Asks for it with the true names. */
+        public ReadImport(Owner owner, UUID id) {
+            this(owner, id, false);
+        }
+    }
 
     /** Asks for rejects of an import. @param path only of this file, if given */
     public record ReadRejects(Owner owner, UUID id, Optional<String> path, int offset, int limit)

@@ -63,12 +63,12 @@ public final class Ledgers {
 
     /** The imports of an owner, newest first. */
     public Future<Imports> list(ListImports question) {
-        return ledgers(question, null).map(Imports::new);
+        return ledgers(question, null, true).map(Imports::new);
     }
 
     /** One import; fault {@code import-unknown}. */
     public Future<Ledger> read(ReadImport question) {
-        return ledgers(new ListImports(question.owner()), question.id())
+        return ledgers(new ListImports(question.owner()), question.id(), question.isForUser())
                 .compose(found -> found.isEmpty() ? unknown() : Future.succeededFuture(found.getFirst()));
     }
 
@@ -111,9 +111,15 @@ public final class Ledgers {
                 .exception());
     }
 
-    private Future<List<Ledger>> ledgers(ListImports list, @Nullable UUID id) {
+    private Future<List<Ledger>> ledgers(ListImports list, @Nullable UUID id, boolean isForUser) {
         var values = Tuple.of(
-                list.owner().shard(), id, list.connection().orElse(null), list.prefix(), list.offset(), list.limit());
+                list.owner().shard(),
+                id,
+                list.connection().orElse(null),
+                list.prefix(),
+                list.offset(),
+                list.limit(),
+                isForUser);
         return memory.submit(list.owner(), RequestScope.current(), reserved -> readLedgers(reserved, values))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)));
     }

@@ -1,6 +1,6 @@
 -- The imports of an owner, newest first, or only import $2; each file with its rejects by reason. The lists that belong to
 -- an import are only in its first row: they may be as long as it has files. $3 is a connection and $4 the start of an ID.
--- Of each connection, $5 imports are skipped and $6 are listed.
+-- Of each connection, $5 imports are skipped and $6 are listed. $7: whether to find the files whose records are all hidden.
 select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting') then 'paused' else i.status end, i.sample, i.started, i.finished, i.message,
        f.ordinal, f.path, f.format, f.status, f.stored, f.duplicate, f.superseded, f.rejected,
        f.partial, f.message, f.bytes, f.elements, f.observations,
@@ -27,7 +27,7 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
                 where original_key(g) <> all (i.dropped)) end,
        case when f.is_first is not false then i.gained end, i.gained_first, i.gained_last,
        i.automatic,
-       case when exists (select from hidden_item where shard_key = $1) then reading_is_hidden($1, f.reading_id) end as is_hidden
+       case when $7::boolean and exists (select from hidden_item where shard_key = $1) then reading_is_hidden($1, f.reading_id) end as is_hidden
 from (
     select *, row_number() over (partition by connection order by started desc, id) - $5::int as position
     from import

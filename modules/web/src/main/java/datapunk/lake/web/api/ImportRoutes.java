@@ -172,7 +172,10 @@ public final class ImportRoutes {
         send(
                 ctx,
                 200,
-                bus.ask(StoreApi.READ_IMPORT, new ReadImport(Caller.of(ctx).owner(), id(ctx)), Responses.scopeOf(ctx))
+                bus.ask(
+                                StoreApi.READ_IMPORT,
+                                new ReadImport(Caller.of(ctx).owner(), id(ctx), true),
+                                Responses.scopeOf(ctx))
                         .map(ledger -> LedgerJson.of(ledger, clock.millis())));
     }
 
