@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.acceptance.support.ChangingFolder;
 import datapunk.lake.acceptance.support.DatabaseContent;
 import datapunk.lake.acceptance.support.GeofenceAccount;
+import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.support.LakeUnderTest;
@@ -179,6 +180,26 @@ class BackupIT {
                     first.queryText("select id from lake"),
                     second.queryText("select id from lake"),
                     "answers in Redis must not be taken for those of the other lake");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aTerminalIsAskedWhetherDeletedDataReturns() throws IOException {
+        String backup;
+        try (var lake = LakeUnderTest.fresh(data());
+                var program = new LakeProgram(data(), lake.database().url())) {
+            done(program.run("edit", "note", "--day", "2020-01-01", "Snow"));
+            backup = done(program.run("backup", "--json")).json().getString("folder");
+            done(program.run("edit", "note", "--day", "2020-01-01", "--delete"));
+        }
+        TestDatabase restored = TestServers.database();
+        try (var program = new LakeProgram(data(), restored.url()).answering("y")) {
+            String said = done(program.runProcess("restore", backup)).out();
+            assertTrue(said.matches("(?s).*1 note.*Bring this back.*What was deleted is back.*"), said);
+        }
+        try (var lake = LakeUnderTest.over(restored, data())) {
+            assertTrue(new LakeHttp(lake).text("/api/notes").contains("Snow"));
         }
     }
 

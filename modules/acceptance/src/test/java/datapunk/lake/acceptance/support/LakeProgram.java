@@ -60,6 +60,12 @@ public final class LakeProgram implements AutoCloseable {
         return this;
     }
 
+    /** The same, where {@link #runProcess} has a terminal at which this answer is typed. No word may have a space. */
+    public LakeProgram answering(String answer) {
+        launcher = List.of("sh", "-c", "echo \"$0\" | script -qec \"$*\" /dev/null", answer);
+        return this;
+    }
+
     /** The same with a reader from the tests, which is asked before the lake's own. */
     public LakeProgram withReader(Class<? extends FormatReader> reader) throws IOException {
         Path services = Files.createDirectories(data.resolveSibling("reader/META-INF/services"));
