@@ -93,7 +93,7 @@ export const backup: typeof english = {
     verifiedText: (files) => `Die Datenbank und ${plural(files, 'Datei', 'Dateien')} waren unversehrt.`,
     verifyFailed: (when) => `Prüfung fehlgeschlagen: ${when}`,
     steps: {
-      backup: { waiting: 'Wartet auf einen Import …', database: 'Die Datenbank wird gesichert …', files: 'Dateien werden kopiert …' },
+      backup: { waiting: 'Wartet auf einen Import oder eine Löschung …', database: 'Die Datenbank wird gesichert …', files: 'Dateien werden kopiert …' },
       verify: { waiting: 'Wartet …', database: 'Die Datenbank wird probeweise wiederhergestellt …', files: 'Dateien werden geprüft …' },
     },
     share: (done, total) => `${done} von ${total}`,

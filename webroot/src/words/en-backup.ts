@@ -93,7 +93,7 @@ export const backup = {
     verifiedText: (files: number) => `The database and ${plural(files, 'file')} were intact.`,
     verifyFailed: (when: string) => `Verification failed ${when}`,
     steps: {
-      backup: { waiting: 'Waiting for an import…', database: 'Backing up the database…', files: 'Copying files…' },
+      backup: { waiting: 'Waiting for an import or a deletion…', database: 'Backing up the database…', files: 'Copying files…' },
       verify: { waiting: 'Waiting…', database: 'Restoring the database as a test…', files: 'Checking files…' },
     },
     share: (done: string, total: string) => `${done} of ${total}`,

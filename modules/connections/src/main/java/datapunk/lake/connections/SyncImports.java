@@ -141,6 +141,15 @@ final class SyncImports implements Closeable {
     Optional<InputStream> openOriginal(String key) throws IOException {
         OriginalStore originals = config.files().originals();
         String own = OriginalKey.of(owner, OriginalKey.sha256(key));
+        if (originals.size(own).isEmpty()) {
+            own =
+                    table
+                            .read(sql ->
+                                    sql.queryList("rewritten", String.class, owner.shard(), OriginalKey.sha256(key)))
+                            .stream()
+                            .findFirst()
+                            .orElse(own);
+        }
         return originals.size(own).isPresent() ? Optional.of(originals.open(own)) : Optional.empty();
     }
 

@@ -138,7 +138,9 @@ class ExportArchiveIT {
                 .findAny()
                 .orElseThrow();
         var id = new ItemId(mail.getInstant("time").toEpochMilli(), UUID.fromString(mail.getString("id")));
-        HttpResponse<String> response = http.post("/api/items/" + action, JsonObject.of("ids", List.of(id.text())));
+        JsonObject body = JsonObject.of("ids", List.of(id.text()));
+        HttpResponse<String> response =
+                http.post("/api/items/" + action, action.equals("delete") ? body.put("originals", "keep") : body);
         assertEquals(200, response.statusCode(), response::body);
     }
 
@@ -156,7 +158,7 @@ class ExportArchiveIT {
                 """ : "to_jsonb(x)";
         return lake.database()
                 .queryText("select coalesce(string_agg(r, chr(10) order by r), '') from (select (" + row
-                        + " - '{shard_key,number,readings,contents,uploads,created" + ofTable
+                        + " - '{shard_key,number,readings,contents,uploads,keeps_originals,created" + ofTable
                         + "}'::text[])::text as r from "
                         + table
                         + " x where shard_key = (select max(shard_key) from account)) y")

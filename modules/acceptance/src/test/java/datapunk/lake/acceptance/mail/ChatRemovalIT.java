@@ -82,8 +82,10 @@ class ChatRemovalIT {
         return new JsonObject(response.body());
     }
 
+    /** A rewritten chat could not be read with other options any more. */
     private static JsonObject change(String action, String id) {
-        return post("/api/items/" + action, JsonObject.of("ids", List.of(id)));
+        JsonObject body = JsonObject.of("ids", List.of(id));
+        return post("/api/items/" + action, action.equals("delete") ? body.put("originals", "keep") : body);
     }
 
     private static JsonObject await(JsonObject started) {

@@ -155,6 +155,12 @@ final class OutlookIT {
                 assertEquals(List.of(), find(lake, "sail", "id"));
                 assertEquals(List.of(), find(lake, "catamaran", "id"));
                 assertEquals(List.of("Bicycle"), find(lake, "pump", "title"));
+                lake.settle();
+                assertTrue(
+                        new MediaLake(lake)
+                                .text(findEmail(lake, "bicycle") + "/original")
+                                .contains("Subject: Bicycle"),
+                        "it is saved from the mailbox, which is replaced by its remaining records");
             }
         }
     }

@@ -190,10 +190,10 @@ class SharedOriginalsIT {
                     .copyShared(ListedFile.stored("1/" + hash, 0, ""), copy, _ -> {});
             assertArrayEquals(Files.readAllBytes(records), copy.toByteArray());
             JsonObject summary = second.client.summary();
-            JsonObject deleted = second.client.delete(
-                    Instant.parse(summary.getString("first")), Instant.parse(summary.getString("last")));
-            assertEquals(JsonArray.of("Records.json"), deleted.getJsonArray("originals"));
-            Await.until("the original is deleted", () -> stored().isEmpty());
+            second.client.delete(Instant.parse(summary.getString("first")), Instant.parse(summary.getString("last")));
+            Await.until("the original is replaced", () -> !stored().contains("1/" + hash));
+            String successor = stored().getFirst();
+            assertEquals(List.of(successor, "successors/1/" + hash + "-" + successor.substring(2)), stored());
         }
         try (Stream<Path> left = Files.list(folder.resolve("second/tmp"))) {
             assertEquals(

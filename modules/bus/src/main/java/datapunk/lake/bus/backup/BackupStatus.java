@@ -56,7 +56,7 @@ public record BackupStatus(
 
     /** The steps of a job. */
     public enum Step {
-        /** Waiting for an import's files to be located. */
+        /** Waiting for an import's files to be located, or for deleted data to leave the kept files. */
         WAITING,
         /** Dumping the database, or restoring it into a scratch server. */
         DATABASE,

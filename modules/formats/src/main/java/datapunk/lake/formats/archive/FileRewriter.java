@@ -119,6 +119,10 @@ public final class FileRewriter {
         }
         return switch (Objects.requireNonNull(edits.get(path))) {
             case FileEdit.Remove _ -> false;
+            case FileEdit.BlankEntries blank -> {
+                CalendarBlanker.write(blank, in, out);
+                yield true;
+            }
             case FileEdit.CutEmails cut -> cut(cut.ranges(), in, out);
             case FileEdit.Replace(Path records, FileEdit.Range range) -> {
                 try (InputStream lines = Files.newInputStream(records)) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -53,6 +54,21 @@ class FileRewriterTest {
         assertEquals(
                 "lockedFrom 1\nFrom - Thu Jan  1 00:00:00 1970\nTo: 3",
                 OtherPrograms.run(folder, "unzip", "-p", "-P", "word", "new").strip());
+    }
+
+    @Test
+    void aCalendarKeepsItsOffsets() throws IOException {
+        String deleted = "BEGIN:VEVENT\r\nSUMMARY:a\r\nEND:VEVENT\r\n";
+        String place = "LOCATION:Quince\r\n Street\r\nGEO:1;2\r\n";
+        String calendar =
+                "BEGIN:VCALENDAR\r\n%sBEGIN:VEVENT\r\n%sEND:VEVENT\r\nBEGIN:VTODO\r\nGEO:3;4\r\nEND:VTODO\r\nEND:VCALENDAR";
+        Files.writeString(folder.resolve("a.ics"), calendar.formatted(deleted, place));
+
+        rewrite("a.ics", Map.of("a.ics", new FileEdit.BlankEntries(Set.of(17L), Set.of(17L + deleted.length()))));
+
+        assertEquals(
+                calendar.formatted("\n".repeat(deleted.length()), "\n".repeat(place.length())),
+                Files.readString(folder.resolve("new")));
     }
 
     @Test

@@ -18,12 +18,14 @@ import java.util.UUID;
 final class ImportReport {
     private final FormatReaders readers;
     private final ImportMarks marks;
+    private final boolean isSynced;
     private final InputExports exports;
     private final Map<UUID, RewriteApi.Line> byContent = new HashMap<>();
     private final Map<String, RewriteApi.Line> byPath = new HashMap<>();
 
     ImportReport(RewriteApi.Task task, FormatReaders readers, ContentScreen.Rules rules) {
         this.readers = readers;
+        this.isSynced = task.isSynced();
         this.marks = new ImportMarks(rules.store().owner(), rules.store(), rules.transformer());
         this.exports = new InputExports(task.inputs(), rules.store()::throwIfCancelled);
         for (RewriteApi.Line line : task.lines()) {
@@ -34,6 +36,10 @@ final class ImportReport {
 
     ImportMarks marks() {
         return marks;
+    }
+
+    boolean isSynced() {
+        return isSynced;
     }
 
     InputExports exports() {

@@ -19,14 +19,18 @@ final class ScreenedFile {
 
     private final String path;
     private final boolean isMailbox;
+    private final boolean isSyncedCalendar;
     private final ObservationCounter all = new ObservationCounter();
     private final ObservationCounter deleted = new ObservationCounter();
     private final LongStream.Builder emails = LongStream.builder();
     private final Set<Long> deletedEmails = new HashSet<>();
+    private final FileEdit.BlankEntries blanks = new FileEdit.BlankEntries(new HashSet<>(), new HashSet<>());
     private boolean isChanged;
     private boolean isRemoved = true;
 
-    ScreenedFile(String path, String format) {
+    /** A later sync reads the calendar of an earlier one, so that must keep its format and offsets. */
+    ScreenedFile(String path, String format, boolean isSynced) {
+        this.isSyncedCalendar = isSynced && format.equals("ics");
         this.path = path;
         this.isMailbox = format.equals(MAILBOX);
     }
@@ -57,6 +61,8 @@ final class ScreenedFile {
             isChanged = true;
             if (isMailbox && isDeleted) {
                 deletedEmails.add(record.position());
+            } else if (isSyncedCalendar) {
+                (isDeleted ? blanks.deleted() : blanks.redacted()).add(record.position());
             }
         }
     }
@@ -70,6 +76,9 @@ final class ScreenedFile {
     FileEdit toEdit(Path records, FileEdit.Range range) {
         if (isMailbox) {
             return new FileEdit.CutEmails(listDeletedRanges());
+        }
+        if (isSyncedCalendar) {
+            return blanks;
         }
         return isRemoved ? new FileEdit.Remove() : new FileEdit.Replace(records, range);
     }

@@ -127,7 +127,9 @@ final class Survey implements ContentVisitor, Closeable {
             readOriginal(path, content);
             return;
         }
-        var sink = new FileSink(Objects.requireNonNull(open.get(info.path())), new ScreenedFile(path, reader.format()));
+        var sink = new FileSink(
+                Objects.requireNonNull(open.get(info.path())),
+                new ScreenedFile(path, reader.format(), report.isSynced()));
         if (export == null) {
             export = report.exports().find(file);
         }
@@ -196,7 +198,9 @@ final class Survey implements ContentVisitor, Closeable {
             losses = edit.getKey().addLosses(losses, info.isWholeFolder());
         }
         if (!found.isEmpty() && line.isPresent()) {
-            boolean isReplaced = !info.isWholeFolder() && !(edits.get(info.path()) instanceof FileEdit.CutEmails);
+            boolean isReplaced = !info.isWholeFolder()
+                    && (edits.get(info.path()) instanceof FileEdit.Replace
+                            || edits.get(info.path()) instanceof FileEdit.Remove);
             var reader = new RewriteApi.LastReader(info.format(), info.version());
             cuts.add(new RewriteApi.Cut(
                     line.get().content(), losses, Optional.of(reader).filter(_ -> isReplaced)));

@@ -39,8 +39,10 @@ public final class RewriteApi {
      *
      * @param inputs all files of the import
      * @param requests the number of the latest request for each file that is due, by its key
+     * @param isSynced whether a connection has fetched the files
      */
-    public record Task(List<StoreWriteApi.InputPath> inputs, Map<String, Long> requests, List<Line> lines) {}
+    public record Task(
+            List<StoreWriteApi.InputPath> inputs, Map<String, Long> requests, List<Line> lines, boolean isSynced) {}
 
     /**
      * A line of the import's report.

@@ -166,7 +166,9 @@ public final class AffectedFiles {
                 add(
                         input,
                         Contents.of(lines),
-                        Conversion.of(own, hasItems),
+                        own.stream().anyMatch(inputs::isSyncedCalendar)
+                                ? Conversion.NONE
+                                : Conversion.of(own, hasItems),
                         policies.contains(OriginalsPolicy.KEEP) ? OriginalsPolicy.KEEP : policies.getFirst());
             }
         });

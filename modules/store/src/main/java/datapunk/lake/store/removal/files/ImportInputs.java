@@ -21,6 +21,7 @@ final class ImportInputs {
     private final Map<String, List<Input>> byName = new HashMap<>();
     private final Map<Input, List<LedgerLine>> lines = new LinkedHashMap<>();
     private final List<LedgerLine> folders = new ArrayList<>();
+    private boolean isSynced;
 
     /**
      * A file that was imported.
@@ -60,6 +61,7 @@ final class ImportInputs {
                     row.getLong(4),
                     row.getString(5),
                     row.getString(6));
+            inputs.isSynced = row.getBoolean(7);
             inputs.byName.computeIfAbsent(input.name(), _ -> new ArrayList<>()).add(input);
         });
         statements.query("lines", shard, importId).forEach(row -> {
@@ -98,6 +100,11 @@ final class ImportInputs {
         if (path.contains("/*") && !path.contains("!/")) {
             folders.add(line);
         }
+    }
+
+    /** Whether a line is a calendar that a connection has fetched, which a rewrite leaves in its format. */
+    boolean isSyncedCalendar(LedgerLine line) {
+        return isSynced && line.format().equals("ics");
     }
 
     /** The uploaded files, by name. */

@@ -67,7 +67,8 @@ final class RewriteRows {
                         StoredJson.options(row.getString(5)),
                         row.getBoolean(6),
                         row.getBoolean(7)));
-        var task = new RewriteApi.Task(StoredJson.inputs(inputs), requests, lines);
+        var task = new RewriteApi.Task(
+                StoredJson.inputs(inputs), requests, lines, statements.returnsRow("synced", shard, id));
         return new RewriteApi.Queue(Optional.of(task), waiting.size() > requests.size());
     }
 

@@ -4,6 +4,6 @@ select ?, key, ?, clock_timestamp() + make_interval(secs => least(bytes / 200000
 from unnest(?::text[], ?::bigint[]) f(key, bytes)
 order by key
 on conflict (shard_key, key) do update
-set state = excluded.state, request = w.request + 1, due = excluded.due, problem = null
 -- The choice to keep a file does not take back an earlier deletion from it.
-where excluded.state = 'waiting' or w.state = 'clean'
+set state = case when w.state = 'waiting' then w.state else excluded.state end,
+    request = w.request + 1, due = excluded.due, problem = null
