@@ -75,13 +75,16 @@ public final class LakeBackups {
 
     /** Writes a backup, whether the lake is running or not, and counts the files in it that have deleted data. */
     public Backup write(BackupOrder order, LongConsumer uncleaned) throws IOException {
-        Backup written = withDatabase(lake -> {
-            Backup backup = whileCleaning(lake, () -> new BackupWriter(lake, order, progress).write());
+        Function<BackedUpLake, Backup> work = lake -> {
+            Backup backup = new BackupWriter(lake, order, progress).write();
             uncleaned.accept(DeletedData.read(lake.database()).stuck());
             BackupEntries.add(lake.database());
             copyRemovalLog(lake, backup);
             return backup;
-        });
+        };
+        Optional<Backup> direct = withDatabase(
+                lake -> DeletedData.needsStart(lake.database()) ? Optional.empty() : Optional.of(work.apply(lake)));
+        Backup written = direct.orElseGet(() -> withRunningLake(work));
         places().records().addBackup(written);
         return written;
     }
@@ -106,15 +109,14 @@ public final class LakeBackups {
     }
 
     /** A backup waits for deleted data to leave the kept files, which needs a running lake. */
-    private Backup whileCleaning(BackedUpLake lake, Supplier<Backup> backup) {
-        if (!DeletedData.needsStart(lake.database())) {
-            return backup.get();
-        }
+    private Backup withRunningLake(Function<BackedUpLake, Backup> work) {
         progress.at(BackupStatus.Step.WAITING, "starting the lake to take deleted data out of its files", 0, 0);
-        try (var _ =
-                RunningLake.start(config.onPort(0), StartMode.TEMPORARY, Version.text(), new StepPrinter(_ -> {}))) {
-            return backup.get();
-        }
+        return orderly(() -> {
+            var silent = new StepPrinter(_ -> {});
+            try (var lake = RunningLake.start(config.onPort(0), StartMode.TEMPORARY, Version.text(), silent)) {
+                return work.apply(lake.describeForBackup());
+            }
+        });
     }
 
     /** Lists the folders that the lake reads in place. */

@@ -64,15 +64,26 @@ public final class RunningLake implements AutoCloseable {
     private final Deque<AutoCloseable> closeables;
     private final Bus bus;
     private final Optional<String> token;
+    private final BackedUpLake backedUp;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     private RunningLake(
-            RunningProcess runningProcess, Deque<AutoCloseable> closeables, Bus bus, Optional<String> token) {
+            RunningProcess runningProcess,
+            Deque<AutoCloseable> closeables,
+            Bus bus,
+            Optional<String> token,
+            BackedUpLake backedUp) {
+        this.backedUp = backedUp;
         this.process = runningProcess;
         this.closeables = closeables;
         this.bus = bus;
         this.token = token;
+    }
+
+    /** What a backup of it needs. */
+    BackedUpLake describeForBackup() {
+        return backedUp;
     }
 
     /** Starts the first process on a data folder. */
@@ -138,7 +149,7 @@ public final class RunningLake implements AutoCloseable {
             web.announce(() -> runningProcess.forPhones(config.live().mqtt().broker()));
             runningProcess.write(config.data());
             closeables.push(() -> runningProcess.remove(config.data()));
-            return new RunningLake(runningProcess, closeables, bus, token);
+            return new RunningLake(runningProcess, closeables, bus, token, backedUp);
         } catch (RuntimeException e) {
             stop(closeables);
             throw e;
