@@ -28,7 +28,6 @@ import java.util.UUID;
 final class LaterChanges {
     private static final String OLD_PASSWORD = "a password that leaks";
     private static final String NEW_PASSWORD = "a password that is safe";
-    private static final String POINT = "{'_type':'location','tst':%d,'lon':13.4,'lat':52.5}";
     private static final UUID ROW = UUID.randomUUID();
 
     /** What a restore lists. */
@@ -119,7 +118,7 @@ final class LaterChanges {
 
     private int sendPoint(LakeUnderTest lake, String device, long second) {
         return new ApiAccount(lake, keys.getOrDefault(device, ""))
-                .send("POST", "/in", POINT.formatted(second))
+                .send("POST", "/in", "{'_type':'location','tst':%d,'lon':13.4,'lat':52.5}".formatted(second))
                 .statusCode();
     }
 

@@ -92,7 +92,7 @@ record EntangledFiles(Path folder, Random random) {
         List<String> visits = new ArrayList<>();
         for (int i = 1; i <= FILES; i++) {
             visits.add("{\"title\":\"Page\",\"url\":\"https://example.org/%d\",\"time_usec\":%d}"
-                    .formatted(i, (1709287200L + i * 3600) * 1_000_000));
+                    .formatted(i, (1709287200L + i * 3600L) * 1_000_000));
         }
         return Takeout.file(folder.resolve("History.json"), "{\"Browser History\":" + visits + "}");
     }

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -143,7 +144,8 @@ class PreviewPropertyIT {
                 .map(record -> new Shown(
                         record.getString("kind"),
                         new ItemId(
-                                record.getInstant("start") instanceof Instant start ? start.toEpochMilli() : 0,
+                                Objects.requireNonNullElse(record.getInstant("start"), Instant.EPOCH)
+                                        .toEpochMilli(),
                                 UUID.fromString(record.getString("id")))))
                 .collect(Collectors.toCollection(HashSet::new));
     }

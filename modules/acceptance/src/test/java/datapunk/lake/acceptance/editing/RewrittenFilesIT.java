@@ -45,8 +45,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deleted data leaves the kept files, and the rest of each file stays. */
 @Tag("integrity")
 class RewrittenFilesIT {
-    private static final String CARDS = "BEGIN:VCARD\nVERSION:3.0\nUID:1\nFN:Medlar Holm\nEND:VCARD\n"
-            + "BEGIN:VCARD\nVERSION:3.0\nUID:2\nFN:Sloe Berg\nEND:VCARD\n";
+    private static final String CARDS = """
+            BEGIN:VCARD
+            VERSION:3.0
+            UID:1
+            FN:Medlar Holm
+            END:VCARD
+            BEGIN:VCARD
+            VERSION:3.0
+            UID:2
+            FN:Sloe Berg
+            END:VCARD
+            """;
     private static final String TRACK = """
             <gpx version="1.1" xmlns="http://www.topografix.com/GPX/1/1"><trk><trkseg>
             <trkpt lat="35.31987" lon="139.55"><time>2020-03-01T12:00:00Z</time></trkpt>

@@ -41,7 +41,8 @@ final class MarkedFiles {
                 """);
         for (ObservationKind kind : KINDS) {
             String marker = getMarker(kind);
-            Instant time = Instant.parse("2019-04-02T06:00:00Z").plusSeconds(600L * kind.ordinal());
+            Instant time = Instant.parse("2019-04-02T06:00:00Z")
+                    .plusSeconds(600L * List.of(ObservationKind.values()).indexOf(kind));
             var item = JsonObject.of("kind", kind.code(), "source", "sweep", "title", marker, "body", marker)
                     .put("id", UUID.nameUUIDFromBytes(marker.getBytes(UTF_8)).toString())
                     .put("version", UUID.randomUUID().toString())

@@ -64,7 +64,7 @@ public record LaterRemovals(Path data, Predicate<Report> undoes) {
     /** Completes a database that had been set aside. One of an older version is left for that version to open. */
     public void applyToAside(Connection aside) throws SQLException {
         if (!Schema.isCurrent(aside)) {
-            undoes.test(new Report(List.of(), false, Optional.empty(), List.of()));
+            var _ = undoes.test(new Report(List.of(), false, Optional.empty(), List.of()));
             return;
         }
         finish(aside, read(aside, Optional.empty()), Optional.empty());

@@ -120,7 +120,7 @@ public record LogCopy(ObjectStore store, Protection protection, String lake) {
     Header mergeInto(RemovalLog log, boolean repeatsDeletions) throws IOException, SQLException {
         try (BufferedReader lines = open()) {
             Header header = readHeader(lines);
-            log.merge(lines.lines()::iterator, repeatsDeletions);
+            log.merge(lines.lines().iterator(), repeatsDeletions);
             return header;
         } catch (UncheckedIOException e) {
             throw new IOException(e);

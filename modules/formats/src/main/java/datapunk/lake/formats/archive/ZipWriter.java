@@ -28,6 +28,7 @@ import org.apache.commons.io.output.CountingOutputStream;
  * Writes a zip from the entries of another one (PKWARE's APPNOTE, section 4.3). Unlike Commons Compress, it needs the
  * same memory for any number of entries, and copies encrypted ones and names in any encoding as they are.
  */
+@SuppressWarnings("ByteBufferBackingArray") // All its buffers are allocated whole, and none is a slice.
 final class ZipWriter implements Closeable {
     private static final int BUFFER = 128 * 1024;
     private static final int LOCAL_LENGTH = 30;
@@ -60,6 +61,7 @@ final class ZipWriter implements Closeable {
     private long count;
 
     /** What the two headers of an entry are made from. {@code fixed} is the start of its record in the directory. */
+    @SuppressWarnings("ArrayRecordComponent") // Headers are never compared.
     private record Header(ByteBuffer fixed, byte[] name, byte[] localExtra, byte[] rest, long packed, long size) {}
 
     /** Collects the directory in a temporary file. */

@@ -64,7 +64,7 @@ public final class Rewrites {
     }
 
     private void run() throws IOException {
-        for (Owner owner : waiting) {
+        for (Owner owner : List.copyOf(waiting)) {
             waiting.remove(owner);
             lanes.add(owner);
         }

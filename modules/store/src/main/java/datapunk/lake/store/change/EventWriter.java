@@ -60,7 +60,7 @@ public final class EventWriter {
         void run() throws SQLException;
     }
 
-    /** Adds the newest position of a device. @param received day of its journal @param battery percent, or NaN */
+    /** Adds the newest position of a device, with the day of its journal and the battery in percent or NaN. */
     public void located(String device, LocalDate received, Position position, double battery) {
         putPosition(add(Event.Type.POSITION), device, received, position, battery);
     }
@@ -134,7 +134,7 @@ public final class EventWriter {
         return JsonObject.of("shard_key", shard, "type", type.code());
     }
 
-    /** Takes out the positions that a device has sent. @param day only those of this journal, if given */
+    /** Takes out the positions that a device has sent, or only those in the journal of one day. */
     public void forgetJournals(String device, Optional<LocalDate> day) {
         removals.add(() -> statements.update("events_forget_journals", shard, device, day));
         removals.add(() -> statements.update("presence_forget_journals", shard, device, day));

@@ -150,10 +150,11 @@ public final class ItemRemoval {
         String[] ids = EntryMarks.toTexts(entries);
         Map<Part, Claim> stillUsed = listClaims(expansion, Role.ATTACHMENT_OF_HIDDEN::equals);
         // What the user has hidden by itself stays an entry of its own.
-        stillUsed
-                .keySet()
-                .removeIf(
-                        file -> states.get(file) instanceof ItemState state && state.isHidden() && !state.isAttached());
+        states.forEach((part, state) -> {
+            if (state.isHidden() && !state.isAttached()) {
+                stillUsed.remove(part);
+            }
+        });
         marks.add(stillUsed, false, false);
         stored.hide(List.copyOf(stillUsed.keySet()));
         Map<Part, Claim> going = listGoing(expansion);

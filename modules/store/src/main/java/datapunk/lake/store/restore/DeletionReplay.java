@@ -58,6 +58,7 @@ public final class DeletionReplay extends VerticleBase {
             Thread.ofVirtual().name("lake-deletion-replay").unstarted(this::run);
 
     /** A row of {@code due.sql}. */
+    @SuppressWarnings("ArrayRecordComponent") // They are never compared.
     private record Due(Owner owner, String kind, String[] subjects, Optional<String> id, JsonObject value) {
         static Due read(ResultSet row) throws SQLException {
             return new Due(

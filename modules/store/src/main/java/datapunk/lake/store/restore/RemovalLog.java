@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,10 +58,10 @@ public final class RemovalLog {
      *
      * @param repeatsDeletions whether the deletions among them are to be repeated, or only remembered
      */
-    public void merge(Iterable<String> entries, boolean repeatsDeletions) throws SQLException {
+    public void merge(Iterator<String> entries, boolean repeatsDeletions) throws SQLException {
         var batches = new Batches(json -> statements.update("merge", repeatsDeletions, json));
-        for (String entry : entries) {
-            batches.add(entry);
+        while (entries.hasNext()) {
+            batches.add(entries.next());
         }
         batches.flush();
     }

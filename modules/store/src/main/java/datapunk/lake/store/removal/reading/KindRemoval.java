@@ -47,7 +47,7 @@ public final class KindRemoval {
         this.change = new TransactionChange(connection, asked.owner(), hint);
     }
 
-    /** What was removed. @param removed number of observations @param imports the imports that had them */
+    /** How many observations were removed, and which imports had them. */
     public record Outcome(long removed, List<UUID> imports, Optional<Change> change) {}
 
     /** Removes the kinds for a user, so that a restore removes them too. */

@@ -164,7 +164,7 @@ public final class SelectionVerticle extends VerticleBase {
             for (int position = 0; position < total; position += SelectionBatch.SIZE) {
                 int after = position;
                 last = last.compose(_ -> jobs.read(c -> new SelectionRows(c, target).readBatch(after, total)))
-                        .map(filter::apply)
+                        .map(filter)
                         .compose(batch -> snapshots
                                 .read(target.owner(), snapshot -> batch.findShownEntries(snapshot, stored.zone()))
                                 .compose(shown -> jobs.read(connection -> {
