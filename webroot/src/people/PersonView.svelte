@@ -103,7 +103,7 @@
           </p>
         </Aliases>
         {#if has('chat', 'call')}<PersonChats id={person.id} />{/if}
-        <p><button class="button" onclick={selectAll} data-testid="select-person">{w.selection.person}</button></p>
+        <p><button class="button wraps" onclick={selectAll} data-testid="select-person">{w.selection.person}</button></p>
       </div>
       {#if person.records}<PersonRecords {person} pages={records} />{/if}
     </div>
@@ -116,6 +116,12 @@
   .above {
     flex-wrap: wrap;
     margin: 0 calc(-1 * var(--s12));
+  }
+
+  .wraps {
+    height: auto;
+    min-height: var(--control);
+    white-space: normal;
   }
 
   .card-actions {

@@ -117,6 +117,21 @@ class SourceTrashIT {
     }
 
     @Test
+    void anExportShowsWhatHasLeftTheTrashUntilANewerOneOfItsSourceDecides() throws Exception {
+        upload(1, true);
+        change("restore", "/api/items/removed", "items", "Offer");
+        upload(2, false);
+        Path period = ExportedZip.download(lake, "?from=2021-05-01&to=2021-06-01", folder.resolve("period.zip"))
+                .file();
+        lake.switchToNewAccount();
+        api = new ApiAccount(lake, lake.key());
+        new LakeHttp(lake).upload(new LakeHttp.Upload(period));
+        assertEquals(ALL.subList(1, ALL.size()), listShown());
+        upload(3, true);
+        assertEquals(List.of("message Offer"), listShown());
+    }
+
+    @Test
     void anUpgradeHidesWhatAnEarlierReleaseLeftInView() throws IOException {
         upload(1, true);
         for (String kind : api.get("/api/items/removed").getJsonObject("trash").fieldNames()) {

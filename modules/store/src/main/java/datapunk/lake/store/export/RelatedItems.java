@@ -85,7 +85,17 @@ final class RelatedItems {
                 Map.copyOf(related),
                 Set.copyOf(unrelated),
                 Set.copyOf(names),
-                statements.queryList("related_edits", String.class, shard, parts, albums, toDay(first), toDay(last)));
+                statements.queryList(
+                        "related_edits",
+                        String.class,
+                        shard,
+                        parts,
+                        albums,
+                        first,
+                        last,
+                        toDay(first),
+                        toDay(last),
+                        selected.toArray(UUID[]::new)));
     }
 
     private void add(ObservationKind kind, Statements.Query items) throws SQLException {

@@ -161,9 +161,10 @@ public final class ItemHiding {
         return new Outcome(restored, Map.of(), List.of(), Attachments.NONE, List.of());
     }
 
-    /** Takes all entries of a kind out of the trash of their sources, and returns their number. */
+    /** Takes all entries of a kind out of the trash of their sources, unless the user hides them too, and returns their number. */
     int restoreTrash(ObservationKind kind) throws SQLException {
-        List<ItemId> entries = holds.list(Holds.ofTrash(kind), Integer.MAX_VALUE);
+        Set<ItemId> entries = new HashSet<>(holds.list(Holds.ofTrash(kind), Integer.MAX_VALUE));
+        holds.list(Holds.USER, Integer.MAX_VALUE).forEach(entries::remove);
         for (List<ItemId> some :
                 entries.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
             statements.update("untrash", shard, EntryMarks.toTexts(some));

@@ -312,8 +312,11 @@ public final class ItemRemoval {
         statements.update(
                 "exported_untrashed",
                 shard,
-                edits.untrashed().stream().map(ItemId::item).toArray(UUID[]::new),
-                edits.untrashed().stream().mapToLong(ItemId::time).toArray());
+                edits.untrashed().stream().map(one -> one.id().item()).toArray(UUID[]::new),
+                edits.untrashed().stream().mapToLong(one -> one.id().time()).toArray(),
+                edits.untrashed().stream()
+                        .map(ExportedEdits.Untrashed::isChosen)
+                        .toArray(Boolean[]::new));
         List<Part> parts = new ArrayList<>();
         Set<ItemId> kept = new HashSet<>();
         for (ExportedEdits.Mark mark : edits.marks()) {

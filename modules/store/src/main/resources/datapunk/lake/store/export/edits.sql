@@ -27,13 +27,7 @@ with edits as (
         where value not in ('null', 'false', '[]')) s
     where shard_key = $1
     union all
-    -- The export does not say which copy of a photo is the newest, so it names those that have left the trash.
-    select concat('3~', id, mail_millis(t)),
-           json_build_object('type', 'untrashed-item', 'id', id, 'time_ms', nullif(mail_millis(t), '-9223372036854775808'::bigint))
-    from (select id, t from untrashed_item where shard_key = $1
-          union
-          select i.id, i.t from stream s join item i on i.shard_key::bigint = $1 and i.stream = s.id::int
-          where s.shard_key = $1 and s.kind = 'media' and is_in_trash(i.attributes)) u
+    select concat('3~', id, mail_millis(t)), line from untrashed_lines($1)
     union all
     select concat_ws(' ', '4', o.stream, o.start, o.length, o.device),
            json_build_object('type', 'corrected-total', 'kind', s.kind, 'source', s.feed, 'time_ms', o.start,

@@ -1,7 +1,9 @@
--- The edits of some photos and albums, and the live devices of some days, as in edits.sql. An edit of many photos
--- names only these, and then has another ID, so that the whole edit can still be imported.
+-- The edits of some photos and albums, the live devices of some days, and which of their items and of some selected ones
+-- have left the trash, as in edits.sql. An edit of many photos names only these,
+-- and then has another ID, so that the whole edit can still be imported.
 with asked as (
-    select ?::int as shard, ?::uuid[] as items, ?::text[] as albums, ?::int as first, ?::int as last
+    select ?::int as shard, ?::uuid[] as items, ?::text[] as albums, ?::bigint as start, ?::bigint as finish,
+           ?::int as first, ?::int as last, ?::uuid[] as selected
 ), items as materialized (
     select unnest(items) as item from asked
 ), filings as materialized (
@@ -25,6 +27,10 @@ join live_device d on d.shard_key = a.shard
 where exists (
     select from stream s join support u on u.shard_key = s.shard_key and u.stream = s.id
     where s.shard_key = a.shard and s.feed = 'live.' || d.id and u.day between a.first and a.last)
+union all
+select u.line::text, 0
+from asked a, untrashed_lines(a.shard) u
+where mail_millis(u.t) between a.start and a.finish or u.id in (table items) or u.id in (select unnest(selected) from asked)
 union all
 select json_build_object('type', 'correction', 'id', id, 'made', made, 'correction', value)::text, number from edits
 order by number

@@ -14,7 +14,9 @@ with asked as (
 ), listed as materialized (
     select entry, entry in (select h.entry from removal_hold h, asked a
                             where h.holder = any ('{trash:media,trash:note,trash:message,trash:chat,trash:document}')
-                              and h.shard_key = a.shard) as is_trashed
+                              and h.shard_key = a.shard
+                            except
+                            select h.entry from removal_hold h, asked a where h.holder = 'user' and h.shard_key = a.shard) as is_trashed
     from entries
     order by 2, removed desc, entry
     offset ? limit ?

@@ -16,11 +16,13 @@ create table removal_hold (
 );
 create index removal_hold_entry on removal_hold (entry, shard_key);
 
--- The items that the user has taken out of the trash of their source.
+-- The items that are shown although a copy of them is in the trash of its source.
+-- is_chosen: the user has restored it. Otherwise an imported export has said so, which any file of the source outranks.
 create table untrashed_item (
     shard_key int         not null,
     id        uuid        not null,
     t         timestamptz not null,
+    is_chosen boolean     not null,
     primary key (shard_key, id, t)
 );
 
@@ -82,4 +84,16 @@ create function hidden_with(shard int, stream int, t timestamptz, id uuid, paren
     where r.shard_key = $1 and r.id in ($4, $5) and r.stream = $2 and not r.deleted and (r.any_time or r.t = $3)
     order by r.conversation
     limit 1
+$$;
+
+-- The lines of an export that name the shown items with a trashed copy. It has the copies of all ages, and does not say
+-- which is the newest.
+create function untrashed_lines(shard int) returns table (id uuid, t timestamptz, line json) language sql stable as $$
+    select id, t, json_build_object('type', 'untrashed-item', 'id', id,
+                                    'time_ms', nullif(mail_millis(t), '-9223372036854775808'::bigint), 'chosen', bool_or(is_chosen))
+    from (select id, t, is_chosen from untrashed_item where shard_key = $1
+          union all
+          select i.id, i.t, false from stream s join item i on i.shard_key::bigint = $1 and i.stream = s.id::int
+          where s.shard_key = $1 and s.kind = 'media' and is_in_trash(i.attributes)) u
+    group by id, t
 $$;

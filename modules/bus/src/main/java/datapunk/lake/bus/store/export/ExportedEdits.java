@@ -33,7 +33,7 @@ public record ExportedEdits(
         List<MadeCorrection> corrections,
         List<Mark> marks,
         List<CorrectedTotal> totals,
-        List<ItemId> untrashed)
+        List<Untrashed> untrashed)
         implements BusMessage {
     /** A live device, which may be somebody else's. */
     public record LiveSource(String id, String name, boolean own) {}
@@ -59,6 +59,9 @@ public record ExportedEdits(
             Instant made,
             MarkScope scope) {}
 
+    /** An item with its stored time, and whether the user rather than a newer export has taken it out of the trash. */
+    public record Untrashed(ItemId id, boolean isChosen) {}
+
     /** The count that applies to an interval, although its device had sent a larger one. Times are in milliseconds. */
     public record CorrectedTotal(ObservationKind kind, Feed feed, long start, int length, long device, double value) {}
 
@@ -71,7 +74,7 @@ public record ExportedEdits(
         List<MadeCorrection> corrections = new ArrayList<>();
         List<Mark> marks = new ArrayList<>();
         List<CorrectedTotal> totals = new ArrayList<>();
-        List<ItemId> untrashed = new ArrayList<>();
+        List<Untrashed> untrashed = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 var json = new JsonObject(lines.get(i));
@@ -83,7 +86,8 @@ public record ExportedEdits(
                     case "corrected-total" -> totals.add(parseTotal(json));
                     case "hidden-item" -> marks.add(mark(json, false));
                     case "deleted-item" -> marks.add(mark(json, true));
-                    case "untrashed-item" -> untrashed.add(readItem(json));
+                    case "untrashed-item" ->
+                        untrashed.add(new Untrashed(readItem(json), field(json, "chosen", Boolean.class)));
                     default -> throw new IllegalArgumentException("type");
                 }
             } catch (DecodeException | FaultException | IllegalArgumentException | DateTimeException _) {

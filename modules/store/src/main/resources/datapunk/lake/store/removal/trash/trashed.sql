@@ -2,7 +2,7 @@
 --
 -- One trashed copy is enough for a sidecar or an iCloud row. An email or a note stays if that export also has it outside
 -- the trash, and a document also if it came from any other place than Google Drive. An account's export has the copies of
--- all ages, so it counts only where no other file does, and then leaves everything but photos as its marks say.
+-- all ages, so it counts only where no other file does, and then its marks decide.
 --
 -- An export without a date is as old as its last item. That says little about one part of a photo library, so a photo is
 -- also trashed if the export that was imported last says so.
@@ -67,7 +67,8 @@ with asked as (
 )
 select mail_millis(n.t), n.id, case when a.kind = 'media' then place else '' end
 from asked a, newest n
-group by a.kind, n.stream, n.t, n.id, 3
-having case when a.kind = 'media' then bool_or(is_trashed)
+group by a.shard, a.kind, n.stream, n.t, n.id, 3
+having case when a.kind = 'media' then bool_or(is_trashed) and not (bool_and(is_lake_export) and exists (
+                 select from untrashed_item u where (u.shard_key, u.id, u.t) = (a.shard, n.id, n.t)))
             else bool_and(is_trashed) or bool_or(is_trashed) and bool_and(is_lake_export and is_hidden) end
 order by 1
