@@ -66,8 +66,15 @@ public record SmallLake(TestDatabase database, Path data) {
         return file;
     }
 
-    /** Puts a file into the store of originals. */
-    public Path addStored(String text) throws IOException {
+    /** Puts a file into the store of originals, as an upload that waits for its import. */
+    public Path addStored(String text) throws IOException, SQLException {
+        execute("insert into original_lock values (1, 'place', '1/"
+                + new Sha256().add(text).hex() + "', false, now())");
+        return addStray(text);
+    }
+
+    /** Puts a file there that the database does not know, as a restore leaves it. */
+    public Path addStray(String text) throws IOException {
         Path account = Files.createDirectories(data.resolve("uploads/1"));
         return Files.writeString(account.resolve(new Sha256().add(text).hex()), text);
     }

@@ -325,6 +325,15 @@ class ChatRemovalIT {
     }
 
     @Test
+    void aSharedPictureGoesWithItsLastChatAlsoAfterTheFirstHasLeftItsArchive() throws IOException {
+        JsonObject report = lake.load(writeExport("Quin", "0501.jpg"), writeExport("Rhea", "0501.jpg"));
+        assertCounts(deleteWithFiles(findChats("Quin").getFirst()), 0, 0, 1);
+        lake.settle();
+        reread(report, "");
+        assertCounts(deleteWithFiles(findChats("Rhea").getFirst()), 1, 0, 0);
+    }
+
+    @Test
     void laterAttachmentsOfAHiddenOrDeletedConversationStayAway() throws IOException {
         lake.load(writeExport("Lea", "0701.jpg", "0702.txt"), writeExport("Max", "0702.txt"));
         String id = findChats("Lea").getFirst();

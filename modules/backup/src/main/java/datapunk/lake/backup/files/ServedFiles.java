@@ -1,9 +1,12 @@
 package datapunk.lake.backup.files;
 
 import datapunk.lake.bus.backup.BackupApi;
+import datapunk.lake.objects.originals.OriginalKey;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.Statements;
+import datapunk.lake.store.schema.Schema;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -64,6 +67,25 @@ public record ServedFiles(Connection connection) {
     /** Passes on the files that the lake's store must have. */
     public void forEachStored(OrderedWork.Receiver<ListedFile> receiver) throws SQLException, IOException {
         query("stored", row -> receiver.accept(ListedFile.stored(row.getString(1), row.getLong(4), row.getString(2))));
+    }
+
+    /**
+     * Lists those of some stored files that no import has. A restore leaves them for the database that it has set aside,
+     * and no later deletion reaches them. An older schema cannot tell, and has none.
+     */
+    public Set<String> listStrays(Set<String> keys) throws SQLException, IOException {
+        Set<String> strays = new HashSet<>();
+        if (Schema.isCurrent(connection)) {
+            keys.stream().filter(OriginalKey::isKey).forEach(strays::add);
+            query("mentioned", row -> strays.remove(row.getString(1)));
+        }
+        return strays;
+    }
+
+    /** Has the lake with this data folder delete the {@linkplain #listStrays strays} among some of its files. */
+    public void releaseStrays(String folderId, Set<String> keys) throws SQLException, IOException {
+        new Statements(connection, ServedFiles.class)
+                .update("release", folderId, listStrays(keys).toArray(String[]::new));
     }
 
     /**

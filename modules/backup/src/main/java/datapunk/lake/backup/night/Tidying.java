@@ -40,14 +40,16 @@ final class Tidying {
         }
         last = now;
         var asides = new SetAsideDatabases(lake);
-        try {
+        try (Connection session = new Database(lake.database()).open()) {
+            session.setAutoCommit(true);
+            asides.releaseUploads(session, now);
             asides.deleteExpiredFolders(now);
             if (places.stream()
                     .flatMap(place -> place.readable().stream())
                     .anyMatch(one -> Retention.isExpired(one, now))) {
                 jobs.prune(places.getFirst().target());
             }
-        } catch (IOException | BackupException e) {
+        } catch (IOException | SQLException | BackupException | FaultException e) {
             warn(e);
         }
         try (Connection session = new Database(lake.database()).open()) {

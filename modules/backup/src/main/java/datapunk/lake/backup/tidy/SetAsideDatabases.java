@@ -2,7 +2,9 @@ package datapunk.lake.backup.tidy;
 
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.backup.files.ServedFiles;
 import datapunk.lake.backup.write.Retention;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.pg.Statements;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Deletes the databases that a restore or an upgrade has set aside, and their keys, once they have had their time. */
 public record SetAsideDatabases(BackedUpLake lake) {
@@ -37,6 +40,23 @@ public record SetAsideDatabases(BackedUpLake lake) {
                     delete(file.toPath());
                 }
             }
+        }
+    }
+
+    /**
+     * Has the lake delete the uploads that only set-aside databases had, if these have all expired. Call it before they are
+     * deleted. A shared store may serve other lakes, and keeps its files.
+     */
+    public void releaseUploads(Connection session, Instant now) throws SQLException, IOException {
+        List<String> restores = Stream.of(Objects.requireNonNullElse(
+                        BackedUpLake.servers(lake.data()).toFile().list(), new String[0]))
+                .filter(name -> name.startsWith("before-restore-"))
+                .toList();
+        OriginalStore store = lake.stores().originals();
+        if (!restores.isEmpty()
+                && restores.stream().allMatch(name -> isExpired(name, now))
+                && store.shared().isEmpty()) {
+            new ServedFiles(session).releaseStrays(lake.folderId(), store.list().keySet());
         }
     }
 

@@ -85,6 +85,9 @@ final class FileSection {
                         ListedFile.stored(file.key(), bytes, file.name()).json().encode() + "\n");
             });
         }
+        for (String stray : snapshot.listStrays(stored.keySet())) {
+            storedBytes -= Objects.requireNonNull(stored.remove(stray));
+        }
     }
 
     /** The least that the target must have room for, beside what it has. */

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -83,6 +84,14 @@ class TidyingIT {
                     Files.createDirectories(data.resolve("postgres/before-restore-mine")));
             sql.execute("create database \"before-restore-2026-01-01-120000\"");
             Instant now = Instant.parse("2026-02-02T00:00:00Z");
+            Path uploads =
+                    Files.createDirectories(lake.stores().originals().folder().resolve("1"));
+            Files.createFile(uploads.resolve("a".repeat(64)));
+            Files.createFile(uploads.resolve("b".repeat(64)));
+            sql.execute("insert into original_lock values (1, 'a', '1/' || repeat('b', 64), false, now())");
+            String released = "select key from original_lock where deleting";
+            new SetAsideDatabases(lake).releaseUploads(session, now);
+            assertEquals(List.of(), sql.queryList(released, String.class), "a newer database may need them");
             new SetAsideDatabases(lake).deleteExpiredFolders(now);
             new SetAsideDatabases(lake).dropExpiredDatabases(session, now);
             assertEquals(
@@ -91,6 +100,10 @@ class TidyingIT {
                             .filter(Files::exists)
                             .toList());
             assertFalse(sql.returnsRow("select from pg_database where datname like 'before%'"));
+
+            Files.delete(kept.getLast());
+            new SetAsideDatabases(lake).releaseUploads(session, now.plus(Duration.ofDays(3)));
+            assertEquals(List.of("1/" + "a".repeat(64)), sql.queryList(released, String.class));
         }
     }
 }

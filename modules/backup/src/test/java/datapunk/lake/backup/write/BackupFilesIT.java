@@ -86,6 +86,7 @@ class BackupFilesIT {
     @Test
     void eachFileIsStoredOnceAndStaysWhenItsFolderLosesIt() throws Exception {
         Path upload = lake.addStored("an upload");
+        lake.addStray("an upload from before a restore, which no backup takes");
         Path kept = lake.addInPlace(folder.resolve("photos/kept.jpg"), "kept");
         lake.addInPlace(folder.resolve("photos/copy of kept.jpg"), "kept");
         Path edited = lake.addInPlace(folder.resolve("photos/edited.jpg"), "edited");

@@ -163,7 +163,9 @@ public record DeletedItems(Connection connection, int shard) {
 
     /** Records which files came as attachments with an import. */
     public void recordAttachments(UUID importId) throws SQLException {
-        statements().returnsRow("chat_files_record", shard, importId);
+        if (statements().returnsRow("chat_files_record", shard, importId)) {
+            statements().update("chat_files_confirm", shard, importId);
+        }
     }
 
     /** Lets the next import of their files read what was deleted, after a deletion was taken back. */
