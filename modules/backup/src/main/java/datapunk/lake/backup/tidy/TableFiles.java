@@ -70,7 +70,7 @@ public final class TableFiles {
                 isComplete = false;
             }
         }
-        Statements.inline(session).execute("checkpoint"); // deletes the former files
+        WriteAheadLog.overwrite(session, heartbeat); // Its checkpoint also deletes the former files of the tables.
         file.write(state.put("tables", done).put("deletions", isComplete ? deletions : "unfinished"));
     }
 

@@ -33,8 +33,8 @@ class TidyingIT {
     @TempDir
     Path data;
 
-    private boolean tablesHaveMarker() throws IOException {
-        try (Stream<Path> files = Files.walk(data.resolve("postgres/postgres/data/base"))) {
+    private boolean hasMarker(String folder) throws IOException {
+        try (Stream<Path> files = Files.walk(data.resolve("postgres/postgres/data/" + folder))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(MARKER)) {
                     return true;
@@ -66,12 +66,15 @@ class TidyingIT {
             sql.execute(
                     "insert into import (shard_key, id, sample, status, given) values (1, gen_random_uuid(), false, 'undone', '[]')");
 
+            sql.execute("checkpoint");
+            assertTrue(hasMarker("pg_wal"));
             Statements.inline(reader).execute("select from device");
             new TableFiles(lake).rewrite(session, () -> {});
-            assertTrue(tablesHaveMarker());
+            assertTrue(hasMarker("base"));
             reader.rollback();
             new TableFiles(lake).rewrite(session, () -> {});
-            assertFalse(tablesHaveMarker());
+            assertFalse(hasMarker("base"));
+            assertFalse(hasMarker("pg_wal"));
             assertEquals(List.of("stays"), sql.queryList("select label from device", String.class));
 
             List<Path> old = List.of(
