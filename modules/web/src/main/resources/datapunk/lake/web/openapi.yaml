@@ -9555,7 +9555,7 @@ components:
         action: {type: [string, 'null'], enum: [hide, delete, restore, null], description: The latest action.}
         status: {type: string, enum: [ready, running, done, stopped, failed]}
         done: {type: integer, description: How many items the action has dealt with.}
-        hidden: {type: integer, description: How many items `restore` would show again.}
+        hidden: {type: integer, description: How many items `restore` would show again; 0 during an action.}
         missing: {type: integer, description: How many items the lake no longer had.}
         error: {type: string}
     Corrections:
