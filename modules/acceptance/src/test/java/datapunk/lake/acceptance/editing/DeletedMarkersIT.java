@@ -235,30 +235,7 @@ class DeletedMarkersIT {
     }
 
     @Test
-    void theUploadOfARestoredItemIsKeptUnderItsName() throws Exception {
-        Upload email = text("a.eml", EMAIL);
-        var photo = new Upload("Trip/wumpphoto.jpg", photo());
-        http.upload(email, photo);
-        List<String> ids = Stream.concat(search("zorbbody").stream(), search("quoxcaption").stream())
-                .toList();
-        deleteItems(ids, "auto");
-        awaitNoMarkers();
-        assertEquals(
-                200, http.post("/api/items/restore", JsonObject.of("ids", ids)).statusCode());
-
-        JsonObject again = http.upload(email, photo);
-        assertEquals(2, again.getLong("stored"), again::encodePrettily);
-        assertEquals(null, again.getString("message"));
-        assertTrue(again.encode().contains("a.eml"), again::encodePrettily);
-        assertEquals(
-                "0",
-                lake.database()
-                        .queryText(
-                                "select cardinality(dropped) from import where id = '" + again.getString("id") + "'"));
-    }
-
-    @Test
-    void aLaterUploadWithOtherDataIsNamedAndRewritten() throws Exception {
+    void aLaterUploadIsNamedAndRewrittenUntilItsItemsAreRestored() throws Exception {
         var photo = new Upload("Trip/wumpphoto.jpg", photo());
         var other = new Upload(
                 "Trip/other.jpg",
@@ -266,9 +243,9 @@ class DeletedMarkersIT {
                         folder.resolve("other.jpg"),
                         TestPhoto.at("2020-01-01T12:00:00Z").bytes()));
         http.upload(text("a.eml", EMAIL), photo, other);
-        List<String> email = search("zorbbody");
-        deleteItems(email, "auto");
-        deleteItems(search("quoxcaption"), "auto");
+        List<String> ids = Stream.concat(search("zorbbody").stream(), search("quoxcaption").stream())
+                .toList();
+        deleteItems(ids, "auto");
 
         assertEquals(
                 "Removed 1 file because it contained only items that you deleted.",
@@ -287,5 +264,17 @@ class DeletedMarkersIT {
 
         awaitNoMarkers();
         assertEquals(1, search("kept").size());
+
+        assertEquals(
+                200, http.post("/api/items/restore", JsonObject.of("ids", ids)).statusCode());
+        JsonObject again = http.upload(text("a.eml", EMAIL), photo);
+        assertEquals(2, again.getLong("stored"), again::encodePrettily);
+        assertEquals(null, again.getString("message"));
+        assertTrue(again.encode().contains("a.eml"), again::encodePrettily);
+        assertEquals(
+                "0",
+                lake.database()
+                        .queryText(
+                                "select cardinality(dropped) from import where id = '" + again.getString("id") + "'"));
     }
 }
