@@ -196,7 +196,7 @@ class BackupIT {
         TestDatabase restored = TestServers.database();
         try (var program = new LakeProgram(data(), restored.url()).answering("y")) {
             String said = done(program.runProcess("restore", backup)).out();
-            assertTrue(said.matches("(?s).*1 note.*Bring this back.*What was deleted is back.*"), said);
+            assertTrue(said.matches("(?s).*1 note.*Bring this back.*What was removed is back.*"), said);
         }
         try (var lake = LakeUnderTest.over(restored, data())) {
             assertTrue(new LakeHttp(lake).text("/api/notes").contains("Snow"));

@@ -19,12 +19,13 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** A member who revokes one credential of each kind after a backup, and deletes in every way. Deleted texts have "vex". */
+/** A member who revokes one credential of each kind after a backup, and removes in every way. Removed texts have "vex". */
 final class LaterChanges {
     private static final String OLD_PASSWORD = "a password that leaks";
     private static final String NEW_PASSWORD = "a password that is safe";
@@ -34,6 +35,8 @@ final class LaterChanges {
     static final List<String> DELETIONS = List.of(
             "3 emails",
             "1 conversation",
+            "1 email, hidden",
+            "1 conversation, hidden",
             "1 note",
             "the locations from 2020-09-13T12:00:00Z to 2020-09-13T13:00:00Z",
             "removed kinds: contacts",
@@ -50,6 +53,7 @@ final class LaterChanges {
     private final Map<String, String> keys = new HashMap<>();
     private final List<Object> recoveryCodes;
     private final String undoneImport;
+    private final List<String> hidden = new ArrayList<>();
     private String newToken = "";
 
     /** Adds what the backup is to have. */
@@ -77,7 +81,8 @@ final class LaterChanges {
             assertEquals(200, sendPoint(lake, name, second));
             second += 86_400;
         }
-        upload(lake, "mail.mbox", createMailbox("vexsingle", "vexselected", "remaining"));
+        upload(lake, "mail.mbox", createMailbox("vexsingle", "vexselected", "vexhidden", "remaining"));
+        upload(lake, "WhatsApp Chat with Vexuwe.txt", "12/03/2024, 10:00 - Vexuwe: Hello\n");
         upload(lake, "WhatsApp Chat with Vexolga.txt", "13/03/2024, 10:00 - Vexolga: Hello\n");
         upload(lake, "cards.vcf", "BEGIN:VCARD\nVERSION:3.0\nFN:Vexcard\nEND:VCARD\n");
         undoneImport = upload(lake, "undone.mbox", createMailbox("vexundone"));
@@ -173,6 +178,12 @@ final class LaterChanges {
             send(lake, "POST /api/items/delete", "{'ids':['" + find(lake, path, "results") + "']}");
         }
         send(lake, "POST /api/items/delete", "{'ids':['" + find(lake, "/api/chats", "conversations") + "']}");
+        hidden.add(find(lake, "/api/chats", "conversations"));
+        hidden.add(find(lake, "/api/search?mode=words&q=vexhidden", "results"));
+        List<String> shownAgain = List.of(find(lake, "/api/search?mode=words&q=remaining", "results"));
+        send(lake, "POST /api/items/hide", JsonObject.of("ids", hidden).encode());
+        send(lake, "POST /api/items/hide", JsonObject.of("ids", shownAgain).encode());
+        send(lake, "POST /api/items/restore", JsonObject.of("ids", shownAgain).encode());
         String selected = find(lake, "/api/search?mode=words&q=vexselected", "results");
         String selection = "/api/selections/"
                 + send(lake, "POST /api/selections", "{'ids':['" + selected + "']}")
@@ -216,6 +227,9 @@ final class LaterChanges {
                 + owner.get("/api/live/devices");
         assertTrue(data.contains("remaining") && data.contains("again"), data);
         assertFalse(data.contains("vex") || data.contains("Vex"), data);
+        send(lake, "POST /api/items/restore", JsonObject.of("ids", hidden).encode());
+        String shown = owner.send("GET", "/api/export?kind=items", "").body();
+        assertTrue(shown.contains("vexhidden") && shown.contains("Vexuwe"), shown);
         assertEquals(1, owner.get("/api/summary").getInteger("fixes"), "that of the tablet");
         assertEquals(
                 "0", lake.database().queryText("select count(*) from account where name = 'Dora' and deleted is null"));

@@ -6,6 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
 /** A notebook of Evernote with one note, which has a tag, a position, a PDF and a picture. */
@@ -14,8 +16,8 @@ final class Notebooks {
 
     private Notebooks() {}
 
-    /** Returns the file after an edit on a day of June 2024. */
-    static byte[] write(String text, int editedOn) throws IOException {
+    /** Returns the file after an edit on a day of June 2024. Each further attachment is a text with its name. */
+    static byte[] write(String text, int editedOn, String... attachments) throws IOException {
         var picture = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(64, 48, BufferedImage.TYPE_INT_RGB), "png", picture);
         return """
@@ -23,8 +25,15 @@ final class Notebooks {
                 <en-export><note><title>Lighthouse tour</title><content><![CDATA[<en-note>%s</en-note>]]></content>
                 <created>20240601T100000Z</created><updated>202406%02dT110000Z</updated><tag>coast</tag>
                 <note-attributes><latitude>54.512</latitude><longitude>8.257</longitude><place-name>Amrum</place-name>
-                </note-attributes>%s%s</note></en-export>
-                """.formatted(text, editedOn, attach("ticket.pdf", TICKET), attach("map.png", picture.toByteArray()))
+                </note-attributes>%s%s%s</note></en-export>
+                """.formatted(
+                        text,
+                        editedOn,
+                        attach("ticket.pdf", TICKET),
+                        attach("map.png", picture.toByteArray()),
+                        Stream.of(attachments)
+                                .map(name -> attach(name + ".txt", name.getBytes(StandardCharsets.UTF_8)))
+                                .collect(Collectors.joining()))
                 .getBytes(StandardCharsets.UTF_8);
     }
 

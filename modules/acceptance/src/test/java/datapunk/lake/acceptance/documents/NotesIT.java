@@ -14,8 +14,10 @@ import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -79,20 +81,59 @@ final class NotesIT {
     void theLatestEditWinsAndWhatWasDeletedStaysDeleted() throws Exception {
         try (LakeUnderTest lake = PackageLake.newAccount()) {
             var http = new LakeHttp(lake);
-            upload(lake, "new.enex", Notebooks.write("Bicycle", 9));
+            lake.load(Files.write(folder.resolve("new.enex"), Notebooks.write("Bicycle", 9)));
             upload(lake, "old.enex", Notebooks.write("Ferry", 2));
             assertEquals(List.of(), find(lake, "ferry"));
 
             delete(http, "catamaran");
             assertFalse(http.text("/api/export?format=ndjson&kind=items").contains("ticket.pdf"));
+            lake.settle();
+            String export = new String(new MediaLake(lake).bytes("/api/export"), StandardCharsets.ISO_8859_1);
+            assertTrue(
+                    export.contains("lake-originals/media/new.enex/map.png"),
+                    "saved, and without the path of its file");
             upload(lake, "newer.enex", Notebooks.write("Bicycle and map", 12));
             assertEquals(List.of(), find(lake, "ticket"));
 
             assertEquals(JsonObject.of("media", 1), delete(http, "bicycle").getJsonObject("along"));
-            upload(lake, "newest.enex", Notebooks.write("Bicycle and tent", 20));
+            upload(lake, "sleeping-bag.txt", "sleeping-bag".getBytes(StandardCharsets.UTF_8));
+            upload(lake, "newest.enex", Notebooks.write("Bicycle and tent", 20, "campsite", "sleeping-bag"));
 
-            assertEquals(0, http.json("/api/shapes").getJsonArray("features").size());
+            assertEquals(List.of(), find(lake, "campsite"));
+            assertEquals(List.of("sleeping-bag.txt"), find(lake, "sleeping"), "It has also come from elsewhere.");
+            assertEquals(1, http.json("/api/shapes").getJsonArray("features").size(), "only that file");
         }
+    }
+
+    @Test
+    void aFileThatADeletedNoteGetsLaterStaysOnlyIfAnotherNoteHasIt() throws Exception {
+        try (LakeUnderTest lake = PackageLake.newAccount()) {
+            upload(lake, "a.zip", writeKeep(Map.of("Quince", List.of())));
+            delete(new LakeHttp(lake), "quince");
+
+            upload(lake, "b.zip", writeKeep(Map.of("Quince", List.of("secret", "shared"), "Pear", List.of("shared"))));
+
+            assertEquals(List.of(), find(lake, "secret"));
+            assertTrue(find(lake, "shared").contains("shared.txt"));
+        }
+    }
+
+    /** A Takeout with notes, given by their titles and the names of their files. */
+    private static byte[] writeKeep(Map<String, List<String>> notes) throws IOException {
+        Map<String, byte[]> files = new HashMap<>();
+        notes.forEach((title, names) -> {
+            var note = JsonObject.of("title", title, "textContent", "Text", "isTrashed", false, "isPinned", false)
+                    .put("createdTimestampUsec", 1_700_000_000_000_000L + title.length() * 1_000_000L)
+                    .put("userEditedTimestampUsec", 1_710_000_000_000_000L + names.size() * 1_000_000L)
+                    .put(
+                            "attachments",
+                            names.stream()
+                                    .map(name -> JsonObject.of("filePath", name + ".txt", "mimetype", "text/plain"))
+                                    .toList());
+            files.put("Takeout/Keep/" + title + ".json", note.toBuffer().getBytes());
+            names.forEach(name -> files.put("Takeout/Keep/" + name + ".txt", name.getBytes(StandardCharsets.UTF_8)));
+        });
+        return MediaLake.zip(ZipEntry.DEFLATED, files);
     }
 
     private static JsonObject delete(LakeHttp http, String word) {

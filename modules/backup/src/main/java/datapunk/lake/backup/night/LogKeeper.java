@@ -115,12 +115,12 @@ final class LogKeeper implements Runnable {
         }
     }
 
-    /** It rests for as long as it has worked, so that a large log does not slow down the deletion that fills it. */
+    /** It rests for three times as long as it has worked, so that a large log does not slow down the deletion that fills it. */
     private Optional<LogCopy> save(Connection connection) throws SQLException, IOException, InterruptedException {
         long begun = System.nanoTime();
         Optional<LogCopy> copy = LogCopy.save(connection, data);
         copied.clear();
-        var _ = stopping.await(System.nanoTime() - begun, TimeUnit.NANOSECONDS);
+        var _ = stopping.await(3 * (System.nanoTime() - begun), TimeUnit.NANOSECONDS);
         return copy;
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.store.removal;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.removal.expansion.FileUses;
 import datapunk.lake.store.removal.expansion.FileUses.UsedFile;
@@ -9,16 +10,22 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Finds the chat files whose messages are no longer stored. */
 record ChatAttachments(Statements statements, int shard) {
-    /** The entries of the deleted messages that an import has skipped, by the IDs of their files. */
-    Map<UUID, String> findOfSkipped(UUID importId) throws SQLException {
-        Map<UUID, String> files = new HashMap<>();
+    /** Finds the files that only the deleted messages of an import have brought, with the entries of these. */
+    Map<Part, ItemId> findOfSkipped(UUID importId) throws SQLException {
+        Map<UUID, ItemId> entries = new HashMap<>();
         statements
                 .query("files_skipped", shard, importId)
-                .forEach(row -> files.put(row.getObject(1, UUID.class), row.getString(2)));
+                .forEach(row -> entries.put(
+                        row.getObject(1, UUID.class),
+                        ItemId.parse(row.getString(2)).orElseThrow()));
+        Map<Part, ItemId> files = new HashMap<>();
+        listUnused(find(entries.keySet()))
+                .forEach(file -> files.put(file, Objects.requireNonNull(entries.get(file.id()))));
         return files;
     }
 

@@ -68,7 +68,9 @@ public final class EntryMarks {
                 .map(KeptFile::entry)
                 .toList();
         statements.update("mark_attachments", shard, toTexts(entries), reach.attachments(), toTexts(keeping));
-        if (reach.copies()) {
+        if (reach.copies()
+                && expansion.getClaims().keySet().stream()
+                        .anyMatch(part -> part.stream().kind() == ObservationKind.DOCUMENT)) {
             statements.update("mark_copies", shard, toTexts(entries));
         }
     }

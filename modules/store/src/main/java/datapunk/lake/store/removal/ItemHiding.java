@@ -1,7 +1,9 @@
 package datapunk.lake.store.removal;
 
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.Attachments;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
@@ -131,6 +133,14 @@ public final class ItemHiding {
         holds.add(request.holder(), weights, earlier);
         stored.hide(List.copyOf(unmarked.keySet()));
         return new Hidden(expansion, states, entries);
+    }
+
+    /** See {@link RemovalApi#REPEAT_HIDING}. */
+    Done repeat(List<ItemId> entries) throws SQLException {
+        String[] ids = EntryMarks.toTexts(entries);
+        stored.hide(Part.read(statements, "logged_marks", shard, "hidden", ids));
+        conversations.forEachPortion(conversations.listMarked(ids), stored::hide);
+        return Done.DONE;
     }
 
     /** Ends the holds of one holder on some entries, and shows those that nothing else holds. */

@@ -43,7 +43,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -180,7 +179,7 @@ public final class ItemRemoval {
     /** See {@link RemovalApi#REPEAT}. */
     Done repeat(List<ItemId> entries, OriginalsPolicy originals) throws SQLException {
         String[] ids = EntryMarks.toTexts(entries);
-        List<Part> parts = Part.read(statements, "logged_marks", shard, ids);
+        List<Part> parts = Part.read(statements, "logged_marks", shard, "item", ids);
         statements.update("detach", shard, ids, Part.listIds(parts));
         statements.update("mark_deleted", shard, ids);
         erase(Set.copyOf(entries), new Going(parts, parts, List.of()), originals);
@@ -243,19 +242,25 @@ public final class ItemRemoval {
         }
     }
 
-    /** Marks attachments as deleted parts of the entries of their messages. */
-    private void markFiles(List<Part> files, Map<UUID, String> entries) throws SQLException {
-        Map<Part, Claim> claims = new LinkedHashMap<>();
-        for (Part file : files) {
-            ItemId entry =
-                    ItemId.parse(Objects.requireNonNull(entries.get(file.id()))).orElseThrow();
-            claims.put(file, new Claim(entry, Role.ATTACHMENT));
+    /** Deletes files that have arrived for deleted entries, with the bookings of those that are emails. */
+    private void deleteArrivedFiles(Map<Part, ItemId> files) throws SQLException {
+        if (files.isEmpty()) {
+            return;
         }
+        Map<ItemId, List<ItemId>> entries = new LinkedHashMap<>();
+        files.forEach((file, entry) ->
+                entries.computeIfAbsent(entry, _ -> new ArrayList<>()).add(file.publicId()));
+        var reach = new Reach(Spared.NOTHING, false, false, _ -> false);
+        Map<Part, Claim> claims = new LinkedHashMap<>(
+                Expansion.of(connection, shard, entries, reach).getClaims());
+        files.forEach((file, entry) -> claims.put(file, new Claim(entry, Role.ATTACHMENT)));
+        String[] ids = EntryMarks.toTexts(entries.keySet());
         marks.add(claims, true, false);
-        statements.update(
-                "mark_deleted",
-                shard,
-                EntryMarks.toTexts(claims.values().stream().map(Claim::entry).toList()));
+        statements.update("mark_deleted", shard, ids);
+        Map<UUID, Long> readings = new TreeMap<>();
+        stored.remove(List.copyOf(claims.keySet()), readings);
+        new DeletedItems(connection, shard).note(readings);
+        remember(ids, readings.keySet());
     }
 
     /** See {@link RemovalApi#CHAT_FILES}. */
@@ -287,13 +292,8 @@ public final class ItemRemoval {
         boolean isUnwanted = statements.returnsRow("files_unwanted", shard, importId);
         if (isUnwanted || statements.returnsRow("any_skipped", shard, importId)) {
             new DeletedItems(connection, shard).recordAttachments(importId);
-            Map<UUID, String> files = attachments.findOfSkipped(importId);
-            List<Part> unused = ChatAttachments.listUnused(attachments.find(files.keySet()));
-            markFiles(unused, files);
-            Map<UUID, Long> readings = new TreeMap<>();
-            stored.remove(unused, readings);
-            new DeletedItems(connection, shard).note(readings);
-            remember(Set.copyOf(files.values()).toArray(String[]::new), readings.keySet());
+            deleteArrivedFiles(attachments.findOfSkipped(importId));
+            deleteArrivedFiles(new FileUses(connection, shard).ofSkippedNotes(importId));
         }
         if (isUnwanted) {
             removeChatFiles(Optional.of(importId), true);

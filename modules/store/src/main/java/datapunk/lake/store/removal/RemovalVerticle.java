@@ -88,6 +88,10 @@ public final class RemovalVerticle extends VerticleBase {
                 RemovalApi.REPEAT,
                 asked -> write(asked.owner(), false, removal -> removal.repeat(asked.entries(), asked.originals())));
         bus.answer(
+                RemovalApi.REPEAT_HIDING,
+                asked -> write(
+                        asked.owner(), false, removal -> removal.getHiding().repeat(asked.entries())));
+        bus.answer(
                 RemovalApi.WITHDRAW,
                 asked -> write(asked.owner(), false, removal -> {
                     removal.withdraw(Stream.of(asked.feed(), asked.kind()), asked.items());

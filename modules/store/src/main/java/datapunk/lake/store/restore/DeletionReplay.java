@@ -39,7 +39,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Repeats the deletions that a restore has left pending, through the calls that first made them. One that has to wait,
+ * Repeats the deletions and hidings that a restore has left pending, through the calls that first made them. One that has to wait,
  * such as for an import that was running during the backup, is tried again until it succeeds.
  */
 public final class DeletionReplay extends VerticleBase {
@@ -146,9 +146,9 @@ public final class DeletionReplay extends VerticleBase {
     private Future<?> call(Due due) {
         Owner owner = due.owner();
         return switch (due.kind()) {
-            case "item" ->
+            case "item", "hidden" ->
                 bus.ask(
-                        RemovalApi.REPEAT,
+                        due.kind().equals("item") ? RemovalApi.REPEAT : RemovalApi.REPEAT_HIDING,
                         new RemovalApi.Repeat(
                                 owner,
                                 Stream.of(due.subjects())

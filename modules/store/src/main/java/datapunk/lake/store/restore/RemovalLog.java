@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The table {@code removal_log}, which triggers fill. It has one entry for each credential and deletion. Of two entries
- * for the same thing the newer one counts, so copies can be merged in any order. The caller owns the transactions.
+ * The table {@code removal_log}, which triggers fill. It has one entry for each credential and deletion, and a hiding counts
+ * as a deletion here. Of two entries for the same thing the newer one counts, so copies can be merged in any order. The
+ * caller owns the transactions.
  */
 public final class RemovalLog {
     /** The channel on which every commit that changes the log is announced. */

@@ -9,7 +9,8 @@ with lines as materialized (
     cross join jsonb_each_text(g.deleted_attachments) n
     cross join lateral (select * from chat_file_source where name = n.key::uuid offset 0) c
     where c.shard_key = l.shard_key and (c.content, l.container) in (select content, container from lines)
-      and n.value in (select entry from removed_item where shard_key = (select max(shard_key) from lines) and attachments and deleted)
+      and n.value in (select entry from removed_item
+                      where shard_key = (select max(shard_key) from lines) and attachments and deleted and kind in ('chat', 'call'))
 ), certain as (
     update chat_file_source c set certainty = 2
     from (select *, min(id::text) over w = max(id::text) over w as is_unique from named window w as (partition by content, name)) n

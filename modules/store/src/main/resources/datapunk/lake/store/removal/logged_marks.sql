@@ -1,10 +1,10 @@
--- Sets the marks that the removal log has for some pending entries, and returns their stored items, as in parts.sql.
+-- Sets the marks that the removal log has for some pending entries of a kind, and returns their stored items, as in parts.sql.
 -- The log has no names of chats, so a message gives its mark that name again.
 with marks as (
     insert into removed_item (shard_key, entry, deleted, id, stream, t, any_time, kind, removed, conversation, options, formats,
                               content, carried, spared, context, attachments, version, family, checksums, copies, attached, names)
     select distinct on (m.id, m.stream, m.t, m.options)
-           l.account, l.subject, true, m.id, m.stream, m.t, m.any_time, m.kind, m.removed, m.conversation, m.options, m.formats,
+           l.account, l.subject, l.kind = 'item', m.id, m.stream, m.t, m.any_time, m.kind, m.removed, m.conversation, m.options, m.formats,
            m.content, m.carried, m.spared,
            m.context || coalesce((
                select jsonb_build_object('title', i.title) from stored_item i
@@ -13,8 +13,8 @@ with marks as (
                limit 1), '{}'),
            m.attachments, m.version, m.family, m.checksums, m.copies, m.attached is true, coalesce(m.names, '{}')
     from removal_log l, jsonb_populate_recordset(null::removed_item, l.value) m
-    where l.account = ? and l.kind = 'item' and l.subject = any (?) and l.pending and jsonb_typeof(l.value) = 'array'
-    on conflict (shard_key, id, stream, t, options) do update set entry = excluded.entry, deleted = true
+    where l.account = ? and l.kind = ? and l.subject = any (?) and l.pending and jsonb_typeof(l.value) = 'array'
+    on conflict (shard_key, id, stream, t, options) do update set entry = excluded.entry, deleted = true where excluded.deleted
     returning shard_key, id, stream, t, any_time, spared, conversation
 ), found as (
     select i.* from marks m

@@ -2,7 +2,11 @@
 -- The corrections of a photo are deleted with it, and so are the links that name a contact card by its public ID.
 -- A correction of albums or favourites loses that photo, and keeps its others.
 with marked as (
-    update removed_item set deleted = true where shard_key = ? and entry = any (?) returning shard_key, id, t, any_time, kind
+    select shard_key, id, stream, t, options, any_time, kind, deleted from removed_item where shard_key = ? and entry = any (?)
+), updated as (
+    update removed_item r set deleted = true
+    from marked m
+    where not m.deleted and (r.shard_key, r.id, r.stream, r.t, r.options) = (m.shard_key, m.id, m.stream, m.t, m.options)
 ), unlinked as (
     delete from correction c
     using marked m

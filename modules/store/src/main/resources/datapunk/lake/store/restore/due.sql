@@ -5,7 +5,8 @@ with due as (
 )
 select account, kind, array_agg(subject), null,
        jsonb_build_object('originals', coalesce(value -> 0 ->> 'originals', 'AUTO')), min(at)
-from (select *, (row_number() over (partition by account order by at) - 1) / 1000 as batch from due where kind = 'item') i
+from (select *, (row_number() over (partition by account, kind order by at) - 1) / 1000 as batch
+      from due where kind in ('item', 'hidden')) i
 group by account, kind, batch, 5
 union all
 select account, kind, array[subject],
@@ -19,6 +20,6 @@ select account, kind, array[subject],
                  else (select id::text from import where (shard_key, md5(id::text)) = (account, subject)) end,
        value, at
 from due
-where kind <> 'item' and (account, subject) not in (
+where kind not in ('item', 'hidden') and (account, subject) not in (
     select j.shard_key, md5(j.id::text) from journal j join due d on (account, kind, subject) = (j.shard_key, 'device', md5(j.device)))
 order by 6

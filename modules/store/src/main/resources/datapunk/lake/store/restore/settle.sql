@@ -1,6 +1,6 @@
 -- A deletion is no longer pending if the lake has nothing that it would delete, or has no such account.
 update removal_log l
-set pending = false, value = case when kind = 'item' and deleted_marks(account, subject) is not null and value is not null
+set pending = false, value = case when (select marks from entry_marks(account, kind, subject)) is not null and value is not null
                                   then jsonb_strip_nulls(jsonb_build_object('originals', coalesce(value -> 0 -> 'originals', value -> 'originals')))
                                   else value end
 where pending and not (
@@ -10,6 +10,8 @@ where pending and not (
     and case kind
         when 'item' then jsonb_typeof(value) = 'array' and not exists (
             select from removed_item where shard_key = account and entry = subject and deleted)
+        when 'hidden' then jsonb_typeof(value) = 'array' and not exists (
+            select from removed_item where shard_key = account and entry = subject)
         when 'period' then not exists (
             select from correction c
             where shard_key = account and c.value ->> 'kind' = 'delete' and period_subject(c.value) = subject)

@@ -4,12 +4,13 @@ with due as (
 ), forgotten as (
     select d.shard_key, d.id, d.name, l.at from due l join live_device d on (account, kind, subject) = (shard_key, 'device', md5(id))
 ), parts (account, type, name, identity, at) as (
-    select account, 'item',
+    select account, replace(kind, 'hidden', 'hidden-item'),
            (select m ->> 'kind' from jsonb_array_elements(value) m
             order by m ->> 'kind' in ('chat', 'call', 'message') desc, m ->> 'kind' limit 1), subject, at
-    from due where kind = 'item' and not value @> '[{"conversation": true}]'
+    from due where kind in ('item', 'hidden') and not value @> '[{"conversation": true}]'
     union all
-    select account, 'conversation', '', subject, at from due where kind = 'item' and value @> '[{"conversation": true}]'
+    select account, case kind when 'item' then 'conversation' else 'hidden-conversation' end, '', subject, at
+    from due where kind in ('item', 'hidden') and value @> '[{"conversation": true}]'
     union all
     select account, 'period', replace(subject, '/', ' to '), subject, at from due where kind = 'period'
     union all

@@ -1,4 +1,4 @@
--- The latest change to each credential, and each deletion. Copies are kept outside the database, and a restore applies
+-- The latest change to each credential, and each deletion and hidden entry. Copies are kept outside the database, and a restore applies
 -- their newer entries; see RemovalLog. It has no shard_key, because it outlasts a deleted member and stays on its shard.
 -- created: that of the account, whose number can be given again after a restore.
 -- subject: which credential or data, as a hash where the ID is a name.
@@ -16,24 +16,15 @@ create table removal_log (
 );
 
 create function is_deletion(kind text) returns boolean language sql immutable as $$
-    select $1 in ('item', 'period', 'edit', 'import', 'kinds', 'chat-files', 'journal', 'device', 'immich-data', 'member')
-$$;
-
--- The marks of a deleted entry, without the names of chats and uploads.
-create function deleted_marks(shard int, entry text) returns jsonb language sql stable set search_path from current as $$
-    select jsonb_agg(jsonb_strip_nulls(
-        to_jsonb(r) - '{shard_key, entry, deleted, readings, uploads, quotations}'::text[]
-            || jsonb_build_object('context', r.context || '{"title": ""}')))
-    from removed_item r
-    where r.shard_key = $1 and r.entry = $2 and r.deleted
+    select $1 in ('item', 'hidden', 'period', 'edit', 'import', 'kinds', 'chat-files', 'journal', 'device', 'immich-data', 'member')
 $$;
 
 -- Restores, moves and migrations turn the fence off, and are not logged. Nor is the repetition of a pending deletion.
-create function log_removal(shard int, kind text, subject text, value jsonb) returns void
+create function log_removals(shard int, kind text, subjects text[], value jsonb) returns void
 language plpgsql set search_path from current as $$
 begin
     insert into removal_log as l (account, created, kind, subject, at, value)
-    select shard_key, a.created, $2, $3, clock_timestamp(), $4 from account a
+    select shard_key, a.created, $2, s.subject, clock_timestamp(), $4 from account a, unnest($3) s(subject)
     where shard_key = $1 and (deleted is null or $2 = 'member')
       and current_setting('lake.fence', true) is distinct from 'off'
     on conflict on constraint removal_log_pkey do update
@@ -43,6 +34,11 @@ begin
         perform pg_notify('lake_removal_log', '');
     end if;
 end
+$$;
+
+create function log_removal(shard int, kind text, subject text, value jsonb) returns void
+language sql set search_path from current as $$
+    select log_removals($1, $2, array[$3], $4)
 $$;
 
 create function pick_fields(fields jsonb, names text[]) returns jsonb language sql immutable as $$
@@ -153,26 +149,37 @@ when (new.value ->> 'kind' = 'delete') execute function log_period();
 create trigger log_period_return after delete on correction for each row
 when (old.value ->> 'kind' = 'delete') execute function log_period();
 
--- The marks themselves are read when the log is copied.
-create function log_mark() returns trigger language plpgsql set search_path from current as $$
+-- The marks themselves are read when the log is copied, so a hidden entry that has none left is shown again.
+-- These triggers run once for a statement, because one for each row takes longer than marking it.
+create function log_marks() returns trigger language plpgsql set search_path from current as $$
 begin
-    perform log_removal(coalesce(new.shard_key, old.shard_key), 'item', coalesce(new.entry, old.entry),
-                        case when tg_op <> 'DELETE' then '{}'::jsonb end);
+    if tg_op = 'UPDATE' then
+        perform log_removals(shard_key, case when deleted then 'item' else 'hidden' end, array_agg(entry), '{}')
+        from (select shard_key, deleted, entry from marks except select shard_key, deleted, entry from former) changed
+        group by shard_key, deleted;
+    else
+        perform log_removals(shard_key, case when deleted then 'item' else 'hidden' end, array_agg(distinct entry),
+                             case when tg_op = 'INSERT' or not deleted then '{}'::jsonb end)
+        from marks
+        group by shard_key, deleted;
+    end if;
     return null;
 end
 $$;
 
-create trigger log_deletion after insert or update of deleted, entry on removed_item for each row when (new.deleted)
-execute function log_mark();
+create trigger log_insert after insert on removed_item referencing new table as marks execute function log_marks();
 
-create trigger log_return after delete on removed_item for each row when (old.deleted) execute function log_mark();
+create trigger log_update after update on removed_item referencing new table as marks old table as former
+execute function log_marks();
+
+create trigger log_delete after delete on removed_item referencing old table as marks execute function log_marks();
 
 -- Of a member who is deleted or has moved, only the deletions remain, for a restore of that member.
 create function log_departure() returns trigger language plpgsql set search_path from current as $$
 begin
     delete from removal_log where account = new.shard_key and not is_deletion(kind);
-    update removal_log set value = coalesce(deleted_marks(account, subject), value)
-    where account = new.shard_key and created = new.created and kind = 'item' and value is not null;
+    update removal_log set value = coalesce((select marks from entry_marks(account, kind, subject)), value)
+    where account = new.shard_key and created = new.created and kind in ('item', 'hidden') and value is not null;
     if new.deleted is not null then
         perform log_removal(new.shard_key, 'member', '', '{}');
     end if;
@@ -208,7 +215,7 @@ from (
     union all
     select shard_key, 'period', period_subject(value), value from correction where value ->> 'kind' = 'delete'
     union all
-    select distinct shard_key, 'item', entry, '{}'::jsonb from removed_item where deleted
+    select distinct shard_key, case when deleted then 'item' else 'hidden' end, entry, '{}'::jsonb from removed_item
 ) s(shard_key, kind, subject, value)
 join account a using (shard_key)
 where kind = 'member' or a.deleted is null and a.fence is distinct from 'gone'

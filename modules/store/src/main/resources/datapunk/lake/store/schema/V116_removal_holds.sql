@@ -78,6 +78,27 @@ update removed_item set attachments = true where not deleted and kind in ('chat'
 set local lake.fence = default;
 select fence_tables();
 
+-- The marks that the removal log has for an entry of the kind 'item' or 'hidden', without the names of chats and uploads.
+-- What only the trash of a source hides is left out, because the imports in a restored lake decide that.
+create function entry_marks(shard int, kind text, entry text) returns table (marks jsonb) language sql stable as $$
+    select jsonb_agg(jsonb_strip_nulls(
+        to_jsonb(r) - '{shard_key, entry, deleted, readings, uploads, quotations}'::text[]
+            || jsonb_build_object('context', r.context || '{"title": ""}')))
+    from removed_item r
+    where r.shard_key = $1 and r.entry = $3 and r.deleted = ($2 = 'item') and $2 in ('item', 'hidden')
+      and (r.deleted or (select bool_and(holder like 'trash:%') from removal_hold h where h.entry = $3 and h.shard_key = $1) is not true)
+$$;
+
+-- The keys by which a note or post can name a photo or document: its ID, its folder and name, or its name in Keep's folder.
+create function file_keys(id uuid, attributes jsonb) returns table (key uuid, folder text) language sql immutable as $$
+    select k.key, p.folder
+    from (select coalesce($2 ->> 'folder', path_folder($2 ->> 'path')) as folder,
+                 coalesce($2 ->> 'fileName', split_part($2 ->> 'path', '/', -1)) as name) p,
+         lateral (values ($1), (attachment_key(p.folder, p.name)),
+                         (case when p.folder ~* 'keep|notiz' then attachment_key('/keep', p.name) end)) k(key)
+    where k.key is not null
+$$;
+
 -- The entry with which an item or its conversation is hidden, or null.
 create function hidden_with(shard int, stream int, t timestamptz, id uuid, parent uuid) returns text language sql stable as $$
     select r.entry from removed_item r

@@ -22,13 +22,15 @@ import picocli.CommandLine.Option;
 public final class DeletionChoice {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
-    @Option(names = "--undo-deletions", description = "Bring back what was deleted since the backup, without asking.")
+    @Option(
+            names = "--undo-deletions",
+            description = "Bring back what was deleted or hidden since the backup, without asking.")
     private boolean undoes;
 
     @Option(
             names = "--keep-deletions",
             description =
-                    "Leave out what was deleted since the backup, without asking. The default without a terminal.")
+                    "Leave out what was deleted or hidden since the backup, without asking. The default without a terminal.")
     private boolean keeps;
 
     private @Nullable Report report;
@@ -71,8 +73,8 @@ public final class DeletionChoice {
             list(found, out);
             out.say(
                     undoes
-                            ? "What was deleted is back, as far as the backup has it."
-                            : "What was deleted stays deleted. To bring it back, repeat this command with"
+                            ? "What was removed is back, as far as the backup has it."
+                            : "What was removed stays removed. To bring it back, repeat this command with"
                                     + " --undo-deletions.");
         }
         return result.put("removalLogFound", found.isKnown())
@@ -93,7 +95,7 @@ public final class DeletionChoice {
     private void list(Report found, Terminal out) {
         if (!isListed) {
             isListed = true;
-            out.say("Deleted since the backup:");
+            out.say("Deleted or hidden since the backup:");
             TextFormat.table(found.deleted().stream()
                             .map(data -> List.of("  " + format(data.deleted()), data.account(), describe(data)))
                             .toList())
@@ -105,14 +107,19 @@ public final class DeletionChoice {
         return TIME.withZone(ZoneId.systemDefault()).format(time);
     }
 
+    private static String describeItems(DeletedData data) {
+        return TextFormat.number(data.count()) + " "
+                + ObservationKind.of(data.name())
+                        .map(kind -> RecordNoun.of(kind).text(data.count()))
+                        .orElse(data.name());
+    }
+
     private static String describe(DeletedData data) {
         long count = data.count();
         return switch (data.type()) {
-            case "item" ->
-                TextFormat.number(count) + " "
-                        + ObservationKind.of(data.name())
-                                .map(kind -> RecordNoun.of(kind).text(count))
-                                .orElse(data.name());
+            case "item" -> describeItems(data);
+            case "hidden-item" -> describeItems(data) + ", hidden";
+            case "hidden-conversation" -> TextFormat.number(count, "conversation") + ", hidden";
             case "period" -> "the locations from " + data.name();
             case "link" -> TextFormat.number(count, "link") + " between the names of people";
             case "import" -> TextFormat.number(count, "import") + ", undone";

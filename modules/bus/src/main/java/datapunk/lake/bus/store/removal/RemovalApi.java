@@ -40,6 +40,9 @@ public final class RemovalApi {
     /** Deletes exactly the items whose deletion a restore has left pending. */
     public static final Call<Repeat, Done> REPEAT = new Call<>("store.items.repeat", DEADLINE);
 
+    /** Hides exactly the items whose hiding a restore has left pending. */
+    public static final Call<Repeat, Done> REPEAT_HIDING = new Call<>("store.items.rehide", DEADLINE);
+
     /** Shows hidden items again, and lets later imports add deleted ones. */
     public static final Call<Selection, Outcome> RESTORE = new Call<>("store.items.restore", DEADLINE);
 

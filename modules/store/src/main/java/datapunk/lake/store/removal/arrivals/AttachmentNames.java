@@ -36,7 +36,7 @@ import java.util.UUID;
  */
 public record AttachmentNames(Connection connection, int shard) {
     private static final String ATTACHMENTS = "attachments";
-    private static final List<String> ID_FIELDS = List.of("media", "document");
+    private static final List<String> ID_FIELDS = List.of("media", "document", "message");
 
     /** Notes the references to a file that is marked as deleted. */
     public void note(UUID file, Set<UUID> names) throws SQLException {
@@ -75,6 +75,23 @@ public record AttachmentNames(Connection connection, int shard) {
                         wanted.items().stream()
                                 .map(item -> clear(item, deleted).orElse(item))
                                 .toList());
+    }
+
+    /** Lists how an item refers to its files. Keep has only their names. */
+    static List<UUID> list(Item item) {
+        if (item.feed().name().equals("google.keep")) {
+            return item.texts().media().stream()
+                    .map(name -> identify(JsonObject.of("folder", "/keep", "name", name)))
+                    .toList();
+        }
+        if (!mayNameFiles(item)
+                || !(new JsonObject(item.attributes()).getValue(ATTACHMENTS) instanceof JsonArray files)) {
+            return List.of();
+        }
+        return files.stream()
+                .filter(value -> value instanceof JsonObject file && file.containsKey("name"))
+                .map(file -> identify((JsonObject) file))
+                .toList();
     }
 
     private Set<UUID> readNames() throws SQLException {

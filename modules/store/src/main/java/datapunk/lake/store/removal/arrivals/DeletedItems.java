@@ -1,7 +1,6 @@
 package datapunk.lake.store.removal.arrivals;
 
 import datapunk.lake.bus.store.Observations;
-import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.hash.ContentHashes;
@@ -122,32 +121,34 @@ public record DeletedItems(Connection connection, int shard) {
         statements().update("deleted_item_readings", shard, statements().uuids(listIds(observations)), reading);
     }
 
-    /** Records which files the messages name that a reading has reported, but that are not among the wanted ones. */
+    /** Records which files the items name that a reading has reported, but that are not among the wanted ones. */
     public void noteAttachments(UUID reading, Observations reported, Observations wanted) throws SQLException {
         Set<Item> kept = Collections.newSetFromMap(new IdentityHashMap<>());
         kept.addAll(wanted.items());
-        List<Item> skipped = reported.items().stream()
-                .filter(item -> item.kind().isInConversation()
-                        && !kept.contains(item)
-                        && item.attributes().contains("\"attachments\""))
-                .toList();
-        if (skipped.isEmpty()) {
+        List<Item> users = new ArrayList<>();
+        List<UUID> names = new ArrayList<>();
+        for (Item item : reported.items()) {
+            if (!kept.contains(item)) {
+                List<UUID> files = AttachmentNames.list(item);
+                names.addAll(files);
+                users.addAll(Collections.nCopies(files.size(), item));
+            }
+        }
+        if (users.isEmpty()) {
             return;
         }
         statements()
                 .update(
                         "deleted_attachments",
                         shard,
-                        statements().uuids(skipped.stream().map(Item::id).toList()),
-                        skipped.stream()
+                        users.stream().map(Item::id).toArray(UUID[]::new),
+                        users.stream()
                                 .map(item -> item.parent().orElse(item.id()))
                                 .toArray(UUID[]::new),
-                        skipped.stream()
+                        users.stream()
                                 .mapToLong(item -> storedTime(item, item.span().start()))
                                 .toArray(),
-                        skipped.stream()
-                                .map(item -> CleanJson.of(item.attributes()))
-                                .toArray(String[]::new),
+                        names.toArray(UUID[]::new),
                         reading);
     }
 

@@ -55,6 +55,20 @@ public record FileUses(Connection connection, int shard) {
                 : read(statements().query("chat_file_uses", shard, files.toArray(UUID[]::new)));
     }
 
+    /** Finds the files that only the deleted notes and posts of an import have brought, with the entries of these. */
+    public Map<Part, ItemId> ofSkippedNotes(UUID importId) throws SQLException {
+        Map<Part, ItemId> files = new LinkedHashMap<>();
+        statements()
+                .query("note_files_skipped", shard, importId)
+                .forEach(row ->
+                        files.put(Part.read(row), ItemId.parse(row.getString(8)).orElseThrow()));
+        List<Part> found = List.copyOf(files.keySet());
+        for (List<UsedFile> used : List.of(ofNotes(List.of(), found), ofChatFiles(List.of(Part.listIds(found))))) {
+            used.stream().filter(file -> !file.users().isEmpty()).forEach(file -> files.remove(file.part()));
+        }
+        return files;
+    }
+
     /** Lists the IDs of chat files. One that belongs to any of the conversations as a whole comes with that. */
     Map<UUID, Optional<UUID>> listChatFiles(List<Part> messages, Collection<UUID> conversations) throws SQLException {
         Map<UUID, Optional<UUID>> files = new HashMap<>();

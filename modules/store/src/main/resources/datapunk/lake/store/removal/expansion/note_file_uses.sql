@@ -35,7 +35,7 @@ with asked as (
                or coalesce(attributes ->> 'fileName', split_part(attributes ->> 'path', '/', -1)) in (select name from wanted where file is null))
         offset 0) i
 ), copies as materialized (
-    select c.*, s.kind, s.feed, i.payload, i.t_start, i.t_end, i.attributes ->> 'path' as path, p.folder, k.key
+    select c.*, s.kind, s.feed, i.payload, i.t_start, i.t_end, i.attributes ->> 'path' as path, k.folder, k.key
     from asked a
     cross join candidates c
     join stream s on s.shard_key = a.shard and s.id = c.stream
@@ -45,13 +45,7 @@ with asked as (
         union all
         select payload, t_start, t_end, attributes from stored_item i
         where c.t = '-infinity' and i.shard_key = a.shard and i.stream = c.stream and i.t = '-infinity' and i.id = c.id) i
-    cross join lateral (
-        select coalesce(i.attributes ->> 'folder', path_folder(i.attributes ->> 'path')) as folder,
-               coalesce(i.attributes ->> 'fileName', split_part(i.attributes ->> 'path', '/', -1)) as name) p
-    cross join lateral (
-        values (c.id), (attachment_key(p.folder, p.name)),
-               (case when p.folder ~* 'keep|notiz' then attachment_key('/keep', p.name) end)) k(key)
-    where k.key is not null
+    cross join file_keys(c.id, i.attributes) k
 ), uses as materialized (
     select c.id as file, c.payload, m.stream, m.t, m.id, m.key,
            m.file is null or c.folder = m.notebook or c.path ~* '\.enex!/' or c.kind = 'message' and not exists (
