@@ -69,6 +69,11 @@ public final class LedgerSummary {
         if (ledger.getLong("stored", 0L) > 0) { // A newer export can add one photo and hide another.
             return "Updated the lake from " + found + ". No page has more items than before.";
         }
+        if (files.stream()
+                .flatMap(file -> listObjects(file, "rejects").stream())
+                .anyMatch(reject -> reject.getString("reason").equals("deleted-by-you"))) {
+            return "Nothing new was imported. Read " + found + ", including what you have deleted.";
+        }
         return "Nothing new was imported. "
                 + (ledger.getLong("superseded", 0L) == 0
                         ? "The lake already had " + found + "."

@@ -65,6 +65,11 @@ class LedgerSummaryTest {
         assertEquals(
                 List.of("Imported 1 appointment. The lake already had 2 records of these files."),
                 summarise(gaining(JsonObject.of("event", 1), ledger(known, fileWith("a.ics", "ics", "event", 1)))));
+        JsonObject withDeleted =
+                known.copy().put("rejects", JsonArray.of(JsonObject.of("reason", "deleted-by-you", "count", 1)));
+        assertEquals(
+                "Nothing new was imported. Read 2 emails, including what you have deleted.",
+                summarise(gaining(JsonObject.of(), ledger(withDeleted))).getFirst());
         assertEquals(List.of("Read 2 emails."), summarise(ledger(known).put("status", "undone")));
         JsonObject withoutGain = ledger(known);
         withoutGain.remove("gained");
