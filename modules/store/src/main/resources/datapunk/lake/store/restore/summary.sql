@@ -6,7 +6,7 @@ with due as (
 ), parts (account, type, name, identity, at) as (
     select account, replace(kind, 'hidden', 'hidden-item'),
            (select m ->> 'kind' from jsonb_array_elements(value) m
-            order by m ->> 'kind' in ('chat', 'call', 'message') desc, m ->> 'kind' limit 1), subject, at
+            order by m ->> 'attached', m ->> 'kind' in ('chat', 'call', 'message') desc, m ->> 'kind' limit 1), subject, at
     from due where kind in ('item', 'hidden') and not value @> '[{"conversation": true}]'
     union all
     select account, case kind when 'item' then 'conversation' else 'hidden-conversation' end, '', subject, at

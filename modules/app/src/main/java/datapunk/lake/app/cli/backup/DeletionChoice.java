@@ -95,7 +95,7 @@ public final class DeletionChoice {
     private void list(Report found, Terminal out) {
         if (!isListed) {
             isListed = true;
-            out.say("Deleted or hidden since the backup:");
+            out.say("Deleted or hidden since the backup, with the time of the latest of each:");
             TextFormat.table(found.deleted().stream()
                             .map(data -> List.of("  " + format(data.deleted()), data.account(), describe(data)))
                             .toList())
@@ -117,7 +117,7 @@ public final class DeletionChoice {
     private static String describe(DeletedData data) {
         long count = data.count();
         return switch (data.type()) {
-            case "item" -> describeItems(data);
+            case "item" -> describeItems(data) + ", deleted";
             case "hidden-item" -> describeItems(data) + ", hidden";
             case "hidden-conversation" -> TextFormat.number(count, "conversation") + ", hidden";
             case "period" -> "the locations from " + data.name();
@@ -134,7 +134,7 @@ public final class DeletionChoice {
             case "device-day" -> TextFormat.number(count, "day") + " of the device " + data.name();
             case "immich-data" -> "the photos from Immich";
             case "member" -> "the whole account";
-            default -> TextFormat.number(count, data.type());
+            default -> TextFormat.number(count, data.type()) + ", deleted";
         };
     }
 }
