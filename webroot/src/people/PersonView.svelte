@@ -62,7 +62,7 @@
     {#if person?.cards.length}
       <span class="card-actions" role="group" aria-label={w.people.card}>
         <span class="small">{w.people.card}:</span>
-        <ItemActions ids={isContactId(person.id) ? [person.id] : person.contacts.map((contact) => contact.id)} title={person.cards[0]?.name || name} ondone={leave} onselectall={isMe ? undefined : selectAll} />
+        <span class="buttons"><ItemActions ids={isContactId(person.id) ? [person.id] : person.contacts.map((contact) => contact.id)} title={person.cards[0]?.name || name} ondone={leave} onselectall={isMe ? undefined : selectAll} /></span>
       </span>
     {/if}
   </div>
@@ -121,6 +121,7 @@
   .wraps {
     height: auto;
     min-height: var(--control);
+    padding-block: var(--s8);
     white-space: normal;
   }
 
@@ -128,7 +129,15 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
+  }
+
+  .card-actions .small {
     padding-inline-start: var(--s12);
+  }
+
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
   }
 
   .name {
