@@ -125,7 +125,7 @@ final class BackupBench extends ServerBench {
     }
 
     /** Each is a small picture followed by random bytes, which neither program can compress or find twice. */
-    private static Path writePhotos(Path folder, int count) throws IOException {
+    static Path writePhotos(Path folder, int count) throws IOException {
         var picture = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(64, 48, BufferedImage.TYPE_INT_RGB), "jpeg", picture);
         var random = new SplittableRandom(1);

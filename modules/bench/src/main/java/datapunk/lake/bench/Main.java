@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
             NotesBench.class,
             OutlookBench.class,
             SelectBench.class,
+            RewriteBench.class,
             TicketsBench.class,
             HostileBench.class,
             SeriesBench.class,
