@@ -17,6 +17,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class RewriteBench extends ServerBench {
     private static final int POLL_MILLIS = 50;
+    private static final String SETTLED_COPIES =
+            "select count(*) from kept_originals(1) where not media_unscanned(1, import_id)";
 
     @Option(names = "--photos", defaultValue = "333", description = "Photos of 3 MB (${DEFAULT-VALUE}).")
     private int photos;
@@ -30,6 +32,9 @@ final class RewriteBench extends ServerBench {
         try (var lake = startWithoutEmbedding(folder, postgres)) {
             lake.awaitEnd(lake.importFile(folder.resolve("photos.zip")));
             lake.awaitDerived(lake.key());
+            while (database.number(SETTLED_COPIES) == 0) {
+                lake.pause(POLL_MILLIS);
+            }
             JsonObject photo = lake.json("/api/search?mode=words&q=DSC_1.jpg", lake.key())
                     .getJsonArray("results")
                     .getJsonObject(0);
