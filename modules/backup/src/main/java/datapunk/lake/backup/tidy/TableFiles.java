@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,23 +26,33 @@ import java.util.logging.Logger;
 
 /**
  * Rewrites the tables of the managed PostgreSQL after a deletion, because it leaves the bytes of deleted rows in their
- * files. That locks a table, so it gives way to anything that waits for it, and tries again in the next night.
+ * files. That locks a table, so it gives way to anything that waits for it, and tries again in the next night. Each
+ * time it lets others wait longer, so that a table which is always in use has its turn too.
  */
 public final class TableFiles {
     private static final Logger LOG = Logger.getLogger(TableFiles.class.getName());
     private static final long POLL_MILLIS = 200;
 
-    /** How long a query may have to wait, in polls. */
-    private static final int PATIENCE = 10;
+    /** How long a query may have to wait in the first night. */
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(2);
+
+    private static final int PATIENCE_GROWTH = 4;
+    private static final Duration MAX_PATIENCE = Duration.ofHours(2);
 
     private final BackedUpLake lake;
     private final StateFile file;
+    private final Duration firstPatience;
 
     private record Table(String name, long changes, long bytes) {}
 
     /** Keeps its state in the data folder. */
     public TableFiles(BackedUpLake lake) {
+        this(lake, FIRST_PATIENCE);
+    }
+
+    TableFiles(BackedUpLake lake, Duration firstPatience) {
         this.lake = lake;
+        this.firstPatience = firstPatience;
         this.file = new StateFile(BackedUpLake.servers(lake.data()).resolve("rewritten-tables.json"));
     }
 
@@ -57,21 +68,25 @@ public final class TableFiles {
             return;
         }
         JsonObject done = state.getJsonObject("tables", new JsonObject());
-        boolean isComplete = true;
+        JsonObject earlier = state.getJsonObject("patience", new JsonObject());
+        var next = new JsonObject();
         for (Table table :
                 statements.query("tables").list(row -> new Table(row.getString(1), row.getLong(2), row.getLong(3)))) {
             // A crash resets the counts, so any other number is a change.
             if (table.changes() > 0 && table.changes() == done.getLong(table.name(), -1L)) {
                 continue;
             }
-            if (rewrite(table, session, heartbeat)) {
+            long patience = earlier.getLong(table.name(), firstPatience.toMillis());
+            if (rewrite(table, patience, session, heartbeat)) {
                 done.put(table.name(), table.changes());
             } else {
-                isComplete = false;
+                next.put(table.name(), Math.min(PATIENCE_GROWTH * patience, MAX_PATIENCE.toMillis()));
             }
         }
         WriteAheadLog.overwrite(session, heartbeat); // Its checkpoint also deletes the former files of the tables.
-        file.write(state.put("tables", done).put("deletions", isComplete ? deletions : "unfinished"));
+        file.write(state.put("tables", done)
+                .put("patience", next)
+                .put("deletions", next.isEmpty() ? deletions : "unfinished"));
     }
 
     private boolean isManaged(Connection session) throws SQLException, IOException {
@@ -84,7 +99,8 @@ public final class TableFiles {
                 && Path.of(folders.getFirst()).toRealPath().startsWith(servers.toRealPath());
     }
 
-    private boolean rewrite(Table table, Connection session, Runnable heartbeat) throws SQLException, IOException {
+    private boolean rewrite(Table table, long patienceMillis, Connection session, Runnable heartbeat)
+            throws SQLException, IOException {
         try (Connection worker = new Database(lake.database()).open();
                 Statement vacuum = worker.createStatement();
                 ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -96,7 +112,7 @@ public final class TableFiles {
             long process = Statements.inline(worker).queryLong("select pg_backend_pid()");
             Future<Boolean> running = thread.submit(() -> vacuum.execute("vacuum (full, analyze) " + table.name()));
             try {
-                return await(running, process, session, heartbeat);
+                return await(running, process, patienceMillis, session, heartbeat);
             } finally {
                 vacuum.cancel();
             }
@@ -109,9 +125,10 @@ public final class TableFiles {
         }
     }
 
-    private static boolean await(Future<?> running, long process, Connection session, Runnable heartbeat)
+    private static boolean await(
+            Future<?> running, long process, long patienceMillis, Connection session, Runnable heartbeat)
             throws SQLException, ExecutionException, InterruptedException {
-        for (int blocked = 0; blocked < PATIENCE; ) {
+        for (long blocked = 0; blocked < patienceMillis; ) {
             try {
                 running.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 return true;
@@ -120,7 +137,7 @@ public final class TableFiles {
                 boolean isAwaited = Statements.inline(session)
                         .returnsRow(
                                 "select from pg_locks where not granted and ? = any (pg_blocking_pids(pid))", process);
-                blocked = isAwaited ? blocked + 1 : 0;
+                blocked = isAwaited ? blocked + POLL_MILLIS : 0;
             }
         }
         return false;

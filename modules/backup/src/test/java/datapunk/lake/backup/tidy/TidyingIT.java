@@ -17,9 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integrity")
 class TidyingIT {
     private static final String MARKER = "quincemarker";
+
+    /** Rewriting the table waits for as long as another session has this lock. */
+    private static final String GATED_INDEX = """
+            create function pass_gate(text) returns text language sql immutable as 'select $1 from pg_advisory_xact_lock(7)';
+            create index on device (pass_gate(label))
+            """;
 
     @TempDir
     Path data;
@@ -44,8 +53,36 @@ class TidyingIT {
         }
     }
 
+    /** A query waits for the table during two polls of its rewrite, unless that gives way earlier. */
+    private static void rewriteWhileInUse(TableFiles tables, Connection session, Connection reader) throws Exception {
+        var sql = Statements.inline(session);
+        String atGate = "select from pg_locks where locktype = 'advisory' and not granted";
+        String atTable = "select from pg_locks where relation = 'device'::regclass and not granted";
+        var polls = new AtomicInteger();
+        reader.setAutoCommit(true);
+        sql.execute("select pg_advisory_lock(7)");
+        try (var thread = Executors.newVirtualThreadPerTaskExecutor()) {
+            tables.rewrite(session, () -> {
+                try {
+                    if (sql.returnsRow(atGate) && polls.incrementAndGet() == 1) {
+                        var _ = thread.submit(() -> Statements.inline(reader).returnsRow("select from device"));
+                        while (sql.returnsRow(atGate) && !sql.returnsRow(atTable)) {
+                            Thread.onSpinWait();
+                        }
+                    } else if (polls.get() > 1) {
+                        sql.execute("select pg_advisory_unlock_all()");
+                        sql.execute("select from device"); // waits for the end of the rewrite
+                    }
+                } catch (SQLException e) {
+                    throw new IllegalStateException(e);
+                }
+            });
+        }
+        sql.execute("select pg_advisory_unlock_all()");
+    }
+
     @Test
-    void aTableIsRewrittenOnceNobodyUsesItAndOldCopiesGo() throws Exception {
+    void aTableIsRewrittenEvenIfItIsAlwaysInUseAndOldCopiesGo() throws Exception {
         Path current = PrivatePostgres.folderOf(BackedUpLake.servers(data));
         try (var server = PrivatePostgres.startIn(Files.createDirectories(current), ServerSettings.forTests());
                 Connection session = Database.at(server.url()).open();
@@ -68,11 +105,16 @@ class TidyingIT {
 
             sql.execute("checkpoint");
             assertTrue(hasMarker("pg_wal"));
+            sql.execute(GATED_INDEX);
+            var tables = new TableFiles(lake, Duration.ofMillis(200));
+            rewriteWhileInUse(tables, session, reader);
+            assertTrue(hasMarker("base"), "It gives way in the first night.");
+            reader.setAutoCommit(false);
             Statements.inline(reader).execute("select from device");
-            new TableFiles(lake).rewrite(session, () -> {});
-            assertTrue(hasMarker("base"));
+            tables.rewrite(session, () -> {});
+            assertTrue(hasMarker("base"), "It does not wait for a running query.");
             reader.rollback();
-            new TableFiles(lake).rewrite(session, () -> {});
+            rewriteWhileInUse(tables, session, reader);
             assertFalse(hasMarker("base"));
             assertFalse(hasMarker("pg_wal"));
             assertEquals(List.of("stays"), sql.queryList("select label from device", String.class));
