@@ -130,7 +130,8 @@ public final class Schema {
             "V115_deleted_notes",
             "V116_removal_holds",
             "V117_rewritten_files",
-            "V118_hidden_readings");
+            "V118_hidden_readings",
+            "V119_chat_context");
 
     private Schema() {}
 
