@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 public record FreeSpace(Path folder, long reserve) {
     /** Room for the lake itself: a few million more observations, logs, and the work of PostgreSQL. */
-    private static final long FOR_THE_LAKE = 1_000_000_000;
+    public static final long FOR_THE_LAKE = 1_000_000_000;
 
     private static final double MEGABYTE = 1e6;
     private static final double THOUSAND = 1000;

@@ -7,6 +7,7 @@ import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.place.BackupChoices;
 import datapunk.lake.backup.place.BackupPlaces;
 import datapunk.lake.backup.place.BackupRecords;
+import datapunk.lake.backup.tidy.TableFiles;
 import datapunk.lake.bus.backup.BackupStatus;
 import datapunk.lake.bus.backup.BackupStatus.Activity;
 import datapunk.lake.bus.backup.BackupStatus.Concern;
@@ -185,6 +186,8 @@ final class BackupReport {
                 .toList();
         List<String> sentences = new ArrayList<>(List.of(describe(nightly)));
         sentences.addAll(concerns.values());
+        Optional<String> untidy = TableFiles.findProblem(places.data());
+        untidy.ifPresent(sentences::add);
         if (!isResponsible()) {
             sentences.add(
                     config.isNightly()
@@ -200,7 +203,7 @@ final class BackupReport {
         findProof().ifPresent(time -> sentences.add("Last verified on " + format(time) + "."));
         return new Report(
                 "backups",
-                concerns.isEmpty() ? Status.UP : Status.DEGRADED,
+                concerns.isEmpty() && untidy.isEmpty() ? Status.UP : Status.DEGRADED,
                 String.join(" ", sentences),
                 measure(nightly, concerns.keySet()));
     }

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,18 +43,29 @@ public final class TableFiles {
     private final BackedUpLake lake;
     private final StateFile file;
     private final Duration firstPatience;
+    private final FreeSpace space;
 
     private record Table(String name, long changes, long bytes) {}
 
     /** Keeps its state in the data folder. */
     public TableFiles(BackedUpLake lake) {
-        this(lake, FIRST_PATIENCE);
+        this(lake, FIRST_PATIENCE, new FreeSpace(BackedUpLake.servers(lake.data()), FreeSpace.FOR_THE_LAKE));
     }
 
-    TableFiles(BackedUpLake lake, Duration firstPatience) {
+    TableFiles(BackedUpLake lake, Duration firstPatience, FreeSpace space) {
         this.lake = lake;
+        this.space = space;
         this.firstPatience = firstPatience;
-        this.file = new StateFile(BackedUpLake.servers(lake.data()).resolve("rewritten-tables.json"));
+        this.file = locateState(lake.data());
+    }
+
+    private static StateFile locateState(Path data) {
+        return new StateFile(BackedUpLake.servers(data).resolve("rewritten-tables.json"));
+    }
+
+    /** Says why the last night has left a table as it is, if the user can change that. */
+    public static Optional<String> findProblem(Path data) {
+        return locateState(data).read(json -> json).map(state -> state.getString("problem"));
     }
 
     /** Rewrites the tables that have changed, unless nothing was deleted since. Calls {@code heartbeat} meanwhile. */
@@ -70,6 +82,7 @@ public final class TableFiles {
         JsonObject done = state.getJsonObject("tables", new JsonObject());
         JsonObject earlier = state.getJsonObject("patience", new JsonObject());
         var next = new JsonObject();
+        state.remove("problem");
         for (Table table :
                 statements.query("tables").list(row -> new Table(row.getString(1), row.getLong(2), row.getLong(3)))) {
             // A crash resets the counts, so any other number is a change.
@@ -77,10 +90,15 @@ public final class TableFiles {
                 continue;
             }
             long patience = earlier.getLong(table.name(), firstPatience.toMillis());
-            if (rewrite(table, patience, session, heartbeat)) {
-                done.put(table.name(), table.changes());
-            } else {
-                next.put(table.name(), Math.min(PATIENCE_GROWTH * patience, MAX_PATIENCE.toMillis()));
+            try {
+                if (rewrite(table, patience, session, heartbeat)) {
+                    done.put(table.name(), table.changes());
+                } else {
+                    next.put(table.name(), Math.min(PATIENCE_GROWTH * patience, MAX_PATIENCE.toMillis()));
+                }
+            } catch (NoSpaceException e) {
+                next.put(table.name(), patience);
+                state.put("problem", "Deleted rows are still in the database's files. " + e.getMessage());
             }
         }
         WriteAheadLog.overwrite(session, heartbeat); // Its checkpoint also deletes the former files of the tables.
@@ -101,11 +119,11 @@ public final class TableFiles {
 
     private boolean rewrite(Table table, long patienceMillis, Connection session, Runnable heartbeat)
             throws SQLException, IOException {
+        // The new file is also written to the log.
+        space.require(2 * table.bytes(), "rewriting the table " + table.name());
         try (Connection worker = new Database(lake.database()).open();
                 Statement vacuum = worker.createStatement();
                 ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-            // The new file is also written to the log.
-            FreeSpace.of(BackedUpLake.servers(lake.data()), lake.data()).require(2 * table.bytes(), table.name());
             worker.setAutoCommit(true);
             worker.setNetworkTimeout(Runnable::run, 0);
             vacuum.execute("set statement_timeout = 0; set lock_timeout = '1s'");
@@ -116,7 +134,7 @@ public final class TableFiles {
             } finally {
                 vacuum.cancel();
             }
-        } catch (NoSpaceException | ExecutionException e) {
+        } catch (ExecutionException e) {
             LOG.info(() -> "event=table-not-rewritten table=" + table.name() + " detail=\"" + e.getMessage() + "\"");
             return false;
         } catch (InterruptedException _) {
