@@ -20,6 +20,7 @@ import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.testkit.Await;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -247,6 +248,25 @@ class BookingsIT {
         delete(emails);
         load(CONFIRMATION, CANCELLATION);
         assertEquals(OUT + "cancelled; Nordair cancelled", describe(user));
+    }
+
+    @Test
+    void aBookingThatOutlivesItsEmailSurvivesEachReReadAndGoesWithItsImport() throws IOException {
+        String id = load(CONFIRMATION, CHANGE);
+        lake.settle();
+        delete(select("{'search':{'q':'Confirmation','kind':'message'},'exceptKinds':['booking','purchase']}"));
+        lake.settle();
+        for (int round = 0; round < 2; round++) {
+            lake.database().execute("update reading set reader_version = 0 where shard_key = " + lake.readAccountId());
+            String again = lake.client.reread(id, false, List.of());
+            lake.awaitEnd(again);
+            lake.settle();
+            assertEquals(JsonArray.of(), lake.client.rereadable().getJsonArray("imports"), "nothing needs the user");
+            assertEquals(MOVED, describe(user));
+            id = again;
+        }
+        lake.client.undo(id);
+        assertEquals("", describe(user));
     }
 
     private String select(String request) {

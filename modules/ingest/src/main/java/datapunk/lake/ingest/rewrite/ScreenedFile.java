@@ -21,7 +21,7 @@ final class ScreenedFile {
     private final boolean isMailbox;
     private final boolean isSyncedCalendar;
     private final ObservationCounter all = new ObservationCounter();
-    private final ObservationCounter deleted = new ObservationCounter();
+    private final ObservationCounter lost = new ObservationCounter();
     private final LongStream.Builder emails = LongStream.builder();
     private final Set<Long> deletedEmails = new HashSet<>();
     private final FileEdit.BlankEntries blanks = new FileEdit.BlankEntries(new HashSet<>(), new HashSet<>());
@@ -50,12 +50,12 @@ final class ScreenedFile {
         }
     }
 
-    /** Counts a record. A booking or an order changes nothing by itself, because it is the text of its email. */
+    /**
+     * Counts a record. A booking or an order changes nothing by itself, because it is the text of its email. It follows
+     * that email, and leaves a mailbox with it even if the user keeps it.
+     */
     void add(SourceRecord record, boolean isDeleted, boolean isRedacted) {
         all.add(record);
-        if (isDeleted) {
-            deleted.add(record);
-        }
         isRemoved &= isDeleted;
         if ((isDeleted || isRedacted) && !(record instanceof ItemRecord item && EmailRecords.include(item.feed()))) {
             isChanged = true;
@@ -64,6 +64,9 @@ final class ScreenedFile {
             } else if (isSyncedCalendar) {
                 (isDeleted ? blanks.deleted() : blanks.redacted()).add(record.position());
             }
+        }
+        if (isMailbox ? deletedEmails.contains(record.position()) : isDeleted) {
+            lost.add(record);
         }
     }
 
@@ -102,6 +105,6 @@ final class ScreenedFile {
      * count too.
      */
     Map<String, Long> addLosses(Map<String, Long> before, boolean isOneOfMany) {
-        return (isOneOfMany ? all : deleted).addTo(before);
+        return (isOneOfMany ? all : lost).addTo(before);
     }
 }

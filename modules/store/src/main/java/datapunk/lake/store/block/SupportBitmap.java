@@ -57,6 +57,11 @@ public final class SupportBitmap {
         return bits.isEmpty();
     }
 
+    /** Number of the day's observations. */
+    public int size() {
+        return n;
+    }
+
     /** Number of supported observations. */
     public int count() {
         return bits.cardinality();

@@ -150,10 +150,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
         days.forEach((day, slice) -> {
             for (int row = slice.from(); row < slice.to(); row++) {
                 int index = row - slice.from();
-                long time = day == DayTable.TIMELESS
-                        ? Long.MIN_VALUE
-                        : slice.table().time(row);
-                var item = new ItemId(time, slice.table().id(row));
+                ItemId item = identify(slice.table(), row);
                 if (items.contains(item)) {
                     supported.getOrDefault(day, Map.of()).entrySet().stream()
                             .filter(one -> one.getValue().bitmap().contains(index))
@@ -163,6 +160,22 @@ public final class ItemDays implements StoredDays<ItemTable> {
             }
         });
         return readings;
+    }
+
+    /** Lets another reading state those of some items that a reading states. Their times are as in {@link #findReadings}. */
+    public void shareSupport(Set<ItemId> items, UUID reading, UUID other) throws SQLException {
+        Map<Integer, SupportBitmap> selected = new HashMap<>();
+        contents(items.stream().map(item -> day(item.time())).toList()).forEach((day, slice) -> {
+            int[] positions = IntStream.range(0, slice.size())
+                    .filter(index -> items.contains(identify(slice.table(), slice.from() + index)))
+                    .toArray();
+            selected.put(day, SupportBitmap.of(slice.size(), positions));
+        });
+        new Supports(connection, shard, stream.id()).share(selected, reading, other);
+    }
+
+    private static ItemId identify(ItemTable table, int row) {
+        return new ItemId(table.day(row) == DayTable.TIMELESS ? Long.MIN_VALUE : table.time(row), table.id(row));
     }
 
     /** The day of an item time; {@code Long.MIN_VALUE} is the time of items that have none. */

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -90,6 +91,24 @@ public final class Supports {
                                     + " records. Undo their imports, join them into fewer files and import those.")
                     .exception();
         }
+    }
+
+    /** Lets another reading state those of the selected observations of each day that a reading states. */
+    void share(Map<Integer, SupportBitmap> selected, UUID reading, UUID other) throws SQLException {
+        Map<Integer, Integer> sizes = new TreeMap<>();
+        selected.forEach((day, bitmap) -> sizes.put(day, bitmap.size()));
+        Map<Integer, Map<UUID, Support>> days = of(sizes);
+        days.forEach((day, readings) -> {
+            Support own = readings.get(reading);
+            if (own != null) {
+                SupportBitmap shared = own.bitmap().intersect(Objects.requireNonNull(selected.get(day)));
+                if (!shared.isEmpty()) {
+                    readings.merge(other, new Support(shared, own.first(), own.last()), Support::or);
+                }
+            }
+        });
+        remove(days.keySet());
+        insert(days);
     }
 
     /** Removes all support of these days. */

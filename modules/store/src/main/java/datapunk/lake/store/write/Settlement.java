@@ -2,6 +2,7 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.change.TransactionChange;
+import datapunk.lake.store.removal.reading.KeptBookings;
 import datapunk.lake.store.removal.reading.ReadingRemoval;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
@@ -61,7 +62,7 @@ final class Settlement {
             }
             if (replaces) {
                 statements.update("reading_replace", ended.id(), importId, shard, earlier.id());
-                removal.remove(Set.of(earlier.id()));
+                remove(earlier, ended);
                 continue;
             }
             drop(ended, earlier, ordinal);
@@ -93,8 +94,15 @@ final class Settlement {
                                 running.replaces().get())
                         > 0
                 && !statements.returnsRow("reading_held", shard, earlier.id())) {
-            removal.remove(Set.of(earlier.id()));
+            remove(earlier, ended);
         }
+    }
+
+    private void remove(Reading earlier, Reading successor) throws SQLException {
+        if (earlier.isRewritten()) {
+            new KeptBookings(statements.connection(), shard).passOn(earlier.id(), successor.id());
+        }
+        removal.remove(Set.of(earlier.id()));
     }
 
     private void drop(Reading ended, Reading staying, int ordinal) throws SQLException {
