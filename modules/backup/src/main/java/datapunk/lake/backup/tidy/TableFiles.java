@@ -73,6 +73,7 @@ public final class TableFiles {
         var statements = new Statements(session, TableFiles.class);
         JsonObject state = file.read(json -> json).orElseGet(JsonObject::new);
         if (!isManaged(session)) {
+            Files.deleteIfExists(file.path()); // A problem of the managed database must not outlast a move.
             return;
         }
         String deletions = statements.queryList("deletions", String.class).getFirst();
