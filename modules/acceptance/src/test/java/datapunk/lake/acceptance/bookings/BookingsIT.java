@@ -254,9 +254,13 @@ class BookingsIT {
     void aBookingThatOutlivesItsEmailSurvivesEachReReadAndGoesWithItsImport() throws IOException {
         String id = load(CONFIRMATION, CHANGE);
         lake.settle();
+        String email = findEmail("Confirmation");
         delete(select("{'search':{'q':'Confirmation','kind':'message'},'exceptKinds':['booking','purchase']}"));
         lake.settle();
-        for (int round = 0; round < 2; round++) {
+        for (boolean isTakenBack : List.of(false, true)) {
+            if (isTakenBack) {
+                change("restore", email); // The email stays away until its file is imported again.
+            }
             lake.database().execute("update reading set reader_version = 0 where shard_key = " + lake.readAccountId());
             String again = lake.client.reread(id, false, List.of());
             lake.awaitEnd(again);
