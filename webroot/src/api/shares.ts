@@ -18,7 +18,7 @@ export interface SharedLive {
 }
 
 /** `photos: true` stands for all that may be shared, except the pictures of chats. */
-export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | (SharedAlbum & { photos: string[] | true }) | SharedLive) & { title?: string; expires?: string; password?: string }
+export type ShareRequest = ((SharedDays & { photos?: string[] | true; hidden_places?: string[] }) | (SharedAlbum & { photos: string[] | true }) | SharedLive) & { shown_places?: string[]; title?: string; expires?: string; password?: string }
 export type Share = Schemas['Share']
 export type CreatedShare = Schemas['NewShare']
 export type PlaceChoice = Preview['choices']['places'][number]

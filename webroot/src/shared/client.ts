@@ -43,6 +43,11 @@ export class VisitorClient {
     return translateTowns((await (await this.#send('/api/shared')).json()) as View)
   }
 
+  /** Fails once the link has ended. It costs the server far less than the view. */
+  async status(): Promise<void> {
+    await this.#send('/api/shared/status')
+  }
+
   async streets(): Promise<StreetMaps> {
     const map = (await (await this.#send(SHARED_MAP)).json()) as SharedMap
     if (map.kind === 'none') return NO_STREETS

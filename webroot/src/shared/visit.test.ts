@@ -18,16 +18,16 @@ afterEach(() => {
 
 async function open(kind: View['kind'], lifetime = 3_600_000) {
   const shown: View = { kind, title: '', from: null, to: null, expires: new Date(Date.now() + lifetime).toISOString(), bounds: [5, 52, 6, 53], distance_m: 0, position: null, days: [] }
-  const client = { view: vi.fn(() => Promise.resolve(structuredClone(shown))), streets: vi.fn(() => Promise.resolve(NO_STREETS)) }
+  const client = { view: vi.fn(() => Promise.resolve(structuredClone(shown))), status: vi.fn(() => Promise.resolve()), streets: vi.fn(() => Promise.resolve(NO_STREETS)) }
   const visit = new Visit(client)
   await visit.check()
   return { visit, ...client }
 }
 
-test.each([['live', 5000], ['trip', 60_000]] as const)('a revoked %s link is dropped at the next check, which is the last', async (kind, interval) => {
-  const { visit, view } = await open(kind)
-  view.mockRejectedValue(new VisitError('unknown', 404))
-  await vi.advanceTimersByTimeAsync(interval)
+test.each(['live', 'trip', 'album'] as const)('a revoked %s link is dropped within five seconds, and not checked again', async (kind) => {
+  const { visit, view, status } = await open(kind)
+  for (const request of [view, status]) request.mockRejectedValue(new VisitError('unknown', 404))
+  await vi.advanceTimersByTimeAsync(5000)
   expect([visit.view, visit.problem, vi.getTimerCount()]).toEqual([undefined, 'unknown', 0])
 })
 
@@ -39,10 +39,16 @@ test('an unchanged view stays the same object, so that nothing is drawn again', 
   expect([view.mock.calls.length, streets.mock.calls.length]).toEqual([3, 1])
 })
 
+test('days are read again only once a minute', async () => {
+  const { view } = await open('trip')
+  await vi.advanceTimersByTimeAsync(119_000)
+  expect(view).toHaveBeenCalledTimes(2)
+})
+
 test('a link is checked when it expires', async () => {
-  const { visit, view } = await open('day', 20_000)
-  view.mockRejectedValue(new VisitError('expired', 410))
-  await vi.advanceTimersByTimeAsync(21_000)
+  const { visit, status } = await open('day', 1000)
+  status.mockRejectedValue(new VisitError('expired', 410))
+  await vi.advanceTimersByTimeAsync(1500)
   expect([visit.view, visit.problem]).toEqual([undefined, 'expired'])
 })
 
@@ -58,7 +64,7 @@ test('without the server, a view stays until it expires', async () => {
 test('a rate limit is waited out', async () => {
   const { visit, view } = await open('live')
   view.mockRejectedValueOnce(new VisitError('limited', 429, 30))
-  await vi.advanceTimersByTimeAsync(34_000)
+  await vi.advanceTimersByTimeAsync(33_000)
   expect(visit.problem).toBe('limited')
   await vi.advanceTimersByTimeAsync(1000)
   expect(visit.problem).toBeUndefined()

@@ -28,8 +28,9 @@ export class LinkDraft {
   /** Those of the last check. They stay listed during the next one. */
   places = $state.raw<PlaceChoice[]>([])
   #isHidden = $state<Record<string, boolean>>({})
-  /** A text, so that a check with the same places does not start another. */
-  readonly #hiddenIds = $derived(this.places.flatMap((place) => (this.hides(place) ? [place.id] : [])).join())
+  /** Texts, so that a check with the same places does not start another. The server hides sleeping places by itself. */
+  readonly #hiddenIds = $derived(this.#joinIds((place) => this.hides(place) && !place.often_slept_at))
+  readonly #shownIds = $derived(this.#joinIds((place) => !this.hides(place) && place.often_slept_at))
   /** Undefined until the user has chosen. */
   #picked = $state.raw<string[] | undefined>()
   #attempt = $state(0)
@@ -105,8 +106,13 @@ export class LinkDraft {
     }
   }
 
+  #joinIds(isListed: (place: PlaceChoice) => boolean): string {
+    return this.places.flatMap((place) => (isListed(place) ? [place.id] : [])).join()
+  }
+
   #scope(photos: string[] | true): ShareRequest {
-    if (this.album) return { album: this.album.id, photos }
-    return this.isLive ? { live: true, ...(this.device && { device: this.device }) } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean) }
+    const shown = this.#shownIds ? { shown_places: this.#shownIds.split(',') } : {}
+    if (this.album) return { album: this.album.id, photos, ...shown }
+    return this.isLive ? { live: true, ...(this.device && { device: this.device }), ...shown } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean), ...shown }
   }
 }

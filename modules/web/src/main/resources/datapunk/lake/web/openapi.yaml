@@ -5722,6 +5722,17 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SharedView'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/shared/status:
+    get:
+      tags: [sharing]
+      operationId: checkShared
+      x-access: visitor
+      summary: Check that a link still works, without reading what it shows.
+      parameters:
+        - {$ref: '#/components/parameters/ShareGrant'}
+      responses:
+        '204': {description: 'It works. An unknown or revoked link gets 404, and an expired one 410.'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/shared/unlock:
     post:
       tags: [sharing]
@@ -7134,6 +7145,11 @@ components:
           items: {type: string}
           maxItems: 200
           description: IDs from `/api/places` or a preview. The link hides each like a privacy zone.
+        shown_places:
+          type: array
+          items: {type: string}
+          maxItems: 200
+          description: IDs from a preview. The link hides every place where you often sleep, except these.
         live: {type: boolean, description: Shares the current position.}
         device: {type: string, description: 'The device of a live link. By default, the own one that reported last.'}
         title: {type: string, maxLength: 100, description: 'Visitors see it, or else the current name of the album.'}
@@ -7144,7 +7160,7 @@ components:
         password: {type: string, minLength: 8, maxLength: 200}
     Share:
       type: object
-      required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used, hidden_places]
+      required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used, hidden_places, shown_places]
       properties:
         id: {type: string, format: uuid}
         kind: {type: string, enum: [day, trip, live, album]}
@@ -7156,7 +7172,8 @@ components:
         album_name: {type: [string, 'null'], description: Only in the list. Null if the link has no album or it no longer exists.}
         photos: {type: integer, description: The number of chosen photos.}
         chat_photos: {type: integer, description: Only in the list. How many of them are from chats.}
-        hidden_places: {type: array, items: {type: string}}
+        hidden_places: {type: array, items: {type: string}, description: Includes the hidden sleeping places that its days had when it was created.}
+        shown_places: {type: array, items: {type: string}}
         password: {type: boolean}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}
@@ -7233,7 +7250,7 @@ components:
           properties:
             places:
               type: array
-              description: The places of these days outside the privacy zones.
+              description: The places of these days outside the privacy zones, and the sleeping places that hide, or would hide, something of the link.
               items:
                 type: object
                 required: [id, name, town, often_slept_at, hidden]
@@ -7241,7 +7258,7 @@ components:
                   id: {type: string}
                   name: {type: string}
                   town: {type: string}
-                  often_slept_at: {type: boolean}
+                  often_slept_at: {type: boolean, description: Such a place is hidden unless it is in `shown_places`.}
                   hidden: {type: boolean, description: Also true if it is close to a hidden place.}
             chat_photos:
               type: array

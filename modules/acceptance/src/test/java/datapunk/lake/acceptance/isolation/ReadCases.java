@@ -202,6 +202,7 @@ final class ReadCases {
         String immich = "Only the administrator can have a server; see ImmichSearchIT.";
         String oidc = "It needs a provider; see OidcPageIT.";
         return Stream.of(
+                new Impersonal(Request.of("GET /api/shared/status").using("shareToken"), 204, "It has no body."),
                 new Impersonal(Request.of("GET /api/shared/map").using("shareToken"), 200, maps),
                 new Impersonal(
                         Request.of("GET /api/shared/map/{z=9}/{x=0}/{y=0}").using("shareToken"), 204, maps),

@@ -227,7 +227,7 @@ class SharedAlbumIT extends BrowserTestCase {
         assertTrue(program.run("share", "album", "twin").err().contains("Several albums have this name"));
         String said = program.run("share", "album", first).out();
         assertTrue(said.contains("""
-                Left out: 1 photo from privacy zones.
+                Left out: 1 photo from privacy zones or hidden places.
                 Left out: 1 picture from chats.
                 Left out: 1 video.
                 Created a link to an album, 1 photo.
@@ -247,7 +247,8 @@ class SharedAlbumIT extends BrowserTestCase {
             assertThat(session.page.locator("h1")).hasText(NAME);
             session.checkPage("album");
             session.button("Share album").press("Enter");
-            session.awaitText("Left out: 3 photos from privacy zones, 1 picture from chats and 1 video.");
+            session.awaitText(
+                    "Left out: 3 photos from privacy zones or hidden places, 1 picture from chats and 1 video.");
             session.awaitText("4 of 4 selected");
             session.page.getByLabel("Photo of 28 May 2021").click();
             session.checkPage("album-share-dialog");

@@ -131,7 +131,8 @@ public final class Schema {
             "V116_removal_holds",
             "V117_rewritten_files",
             "V118_hidden_readings",
-            "V119_chat_context");
+            "V119_chat_context",
+            "V120_shown_places");
 
     private Schema() {}
 

@@ -25,7 +25,7 @@ final class AlbumView {
             Fault.user("album-unknown", "Album not found. List albums with GET /api/photos/albums.");
     private static final Fault EMPTY = Fault.user(
             "album-empty",
-            "The link would have no photos. Videos, pictures of chats and photos from privacy zones cannot be shared.");
+            "The link would have no photos. Videos, pictures of chats, and photos from privacy zones or from where you often sleep are left out.");
 
     /** A stored time is less than this from the photo's time. */
     private static final long MARGIN = 2 * Fix.DAY;
@@ -33,6 +33,9 @@ final class AlbumView {
     private final LakeSnapshot snapshot;
     private final RouteClipper zones;
     private final ShareContent.Album content;
+    /** Empty for a visitor. */
+    private final Optional<LinkChoices> choices;
+
     private final List<AlbumPhoto> shown = new ArrayList<>();
 
     private int fromChats;
@@ -40,7 +43,8 @@ final class AlbumView {
     private int withoutFile;
     private int inZones;
 
-    AlbumView(LakeSnapshot snapshot, RouteClipper zones, ShareContent.Album content) {
+    AlbumView(LakeSnapshot snapshot, RouteClipper zones, ShareContent.Album content, Optional<LinkChoices> choices) {
+        this.choices = choices;
         this.snapshot = snapshot;
         this.zones = zones;
         this.content = content;
@@ -62,7 +66,7 @@ final class AlbumView {
                 Optional.of(new SharedAlbum(name, shown, new SharedAlbum.LeftOut(fromChats, videos, withoutFile))),
                 Optional.empty(),
                 new SharedView.Withheld(0, 0, inZones),
-                SharedView.Choices.NONE);
+                choices.map(LinkChoices::build).orElse(SharedView.Choices.NONE));
     }
 
     /** Lists the photos one by one, so that nothing that is added to the album later is added to the link. */
@@ -73,13 +77,14 @@ final class AlbumView {
         LinkChoices.requirePhotos(
                 content.photos(),
                 shown.stream().map(AlbumPhoto::items).toList(),
-                "A photo must be in this album, and must not be a video, from a chat or from a privacy zone.");
+                "A photo must be in this album, and must not be a video, from a chat, from a privacy zone or from a hidden place.");
         if (shown.isEmpty()) {
             throw EMPTY.exception();
         }
         return new ShareContent.Album(
                 content.id(),
-                Optional.of(shown.stream().map(photo -> photo.id().item()).toList()));
+                Optional.of(shown.stream().map(photo -> photo.id().item()).toList()),
+                content.shownPlaces());
     }
 
     /** The time in a visitor's ID is any number, so it is kept from overflowing. */
@@ -118,6 +123,12 @@ final class AlbumView {
     }
 
     private boolean isInZone(Row row, String lon, String lat) {
-        return row.getInteger(lon) != null && zones.hides(row.getInteger(lon) / 1e7, row.getInteger(lat) / 1e7);
+        if (row.getInteger(lon) == null) {
+            return false;
+        }
+        double east = row.getInteger(lon) / 1e7;
+        double north = row.getInteger(lat) / 1e7;
+        choices.ifPresent(all -> all.offerSleepingPlacesAround(east, north));
+        return zones.hides(east, north);
     }
 }

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -119,14 +118,14 @@ final class DaysView {
         long end = readMillis(row, LifeScan.END);
         int lon = row.getInteger(LifeScan.OWN);
         int lat = row.getInteger(LifeScan.OWN + 1);
-        Locality locality = localities.at(lon, lat);
-        String name = Objects.requireNonNullElseGet(row.getString(LifeScan.OWN + 2), () -> localities.area(lon, lat));
-        boolean isHidden = clipper.hides(lon / 1e7, lat / 1e7);
-        choices.ifPresent(all -> all.addPlace(lon, lat, name, locality.town(), isHidden));
-        if (isHidden) {
+        Optional<String> ownName = Optional.ofNullable(row.getString(LifeScan.OWN + 2));
+        choices.ifPresent(all -> all.addPlace(lon, lat, ownName));
+        if (clipper.hides(lon / 1e7, lat / 1e7)) {
             hiddenTimes.put(start, end);
             return;
         }
+        Locality locality = localities.at(lon, lat);
+        String name = ownName.orElseGet(() -> localities.area(lon, lat));
         visibleTimes.merge(start, end, Math::max);
         for (LocalDay day : selectOverlapping(days, start, end)) {
             bounds.add(lon / 1e7, lat / 1e7);
@@ -187,6 +186,10 @@ final class DaysView {
      */
     private void addPhoto(Row row) {
         long time = row.getLong("t");
+        if (row.getInteger("lon") != null) {
+            choices.ifPresent(
+                    all -> all.offerSleepingPlacesAround(row.getInteger("lon") / 1e7, row.getInteger("lat") / 1e7));
+        }
         if (row.getInteger("lon") == null
                 || clipper.hides(row.getInteger("lon") / 1e7, row.getInteger("lat") / 1e7)
                 || covers(hiddenTimes, time)

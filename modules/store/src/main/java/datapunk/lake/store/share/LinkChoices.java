@@ -2,12 +2,16 @@ package datapunk.lake.store.share;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.share.ShareApi;
+import datapunk.lake.bus.store.share.ShareContent;
 import datapunk.lake.bus.store.share.SharedView;
 import datapunk.lake.bus.store.share.SharedView.PlaceChoice;
 import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.privacy.HiddenArea;
 import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.ways.PlaceId;
+import datapunk.lake.timeline.life.Localities;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,24 +25,45 @@ import java.util.stream.Collectors;
 /** Collects the places and the pictures of chats that the owner of a link decides on. For one use. */
 final class LinkChoices {
     private final RouteClipper zones;
-    private final Set<String> oftenSleptAt;
+    private final RouteClipper link;
+    private final Map<SleepingPlace, RouteClipper> sleepingPlaces = new LinkedHashMap<>();
+    private final Localities localities = new Localities(Gazetteer.load());
     private final Map<String, PlaceChoice> places = new LinkedHashMap<>();
     private final List<SharedPhoto> chatPhotos = new ArrayList<>();
 
-    /** Leaves out the places in these zones, which no link can show. */
-    LinkChoices(LakeSnapshot snapshot, RouteClipper zones) {
+    /**
+     * Starts without any choice.
+     *
+     * @param zones hides what no link can show, which is therefore no choice
+     * @param link hides what this link does not show
+     * @param areas one for each of the sleeping places
+     */
+    LinkChoices(RouteClipper zones, RouteClipper link, List<SleepingPlace> sleepingPlaces, List<HiddenArea> areas) {
         this.zones = zones;
-        this.oftenSleptAt = readIds(snapshot, "sleeping_places");
+        this.link = link;
+        for (int i = 0; i < areas.size(); i++) {
+            this.sleepingPlaces.put(sleepingPlaces.get(i), new RouteClipper(List.of(areas.get(i))));
+        }
     }
 
-    /** Refuses an ID that no place has, because it would hide nothing. */
-    static void requirePlaces(LakeSnapshot snapshot, List<String> ids) {
-        if (!ids.isEmpty() && !readIds(snapshot, "places").containsAll(ids)) {
-            throw Fault.user(
-                            "hidden-place-unknown",
-                            "A place to hide does not exist or has moved. Choose the places again.")
-                    .exception();
+    /** Refuses an ID that no place has, because it would hide or show nothing. */
+    static void requirePlaces(LakeSnapshot snapshot, ShareContent content) {
+        if (content.hiddenPlaces().isEmpty() && content.shownPlaces().isEmpty()) {
+            return;
         }
+        Set<String> known = snapshot.rows(LinkChoices.class, "places").stream()
+                .map(row -> PlaceId.of(row.getInteger(0), row.getInteger(1)))
+                .collect(Collectors.toSet());
+        if (!known.containsAll(content.hiddenPlaces())) {
+            throw describeUnknown("hidden-place-unknown", "hide").exception();
+        }
+        if (!known.containsAll(content.shownPlaces())) {
+            throw describeUnknown("shown-place-unknown", "show").exception();
+        }
+    }
+
+    private static Fault describeUnknown(String code, String verb) {
+        return Fault.user(code, "A place to " + verb + " does not exist or has moved. Choose the places again.");
     }
 
     /**
@@ -59,18 +84,34 @@ final class LinkChoices {
         }
     }
 
-    private static Set<String> readIds(LakeSnapshot snapshot, String statement) {
-        return snapshot.rows(LinkChoices.class, statement).stream()
-                .map(row -> PlaceId.of(row.getInteger(0), row.getInteger(1)))
-                .collect(Collectors.toSet());
+    /** Adds the place of a stay, whose position is in 1e-7 degrees. */
+    void addPlace(int lon, int lat, Optional<String> name) {
+        offerSleepingPlacesAround(lon / 1e7, lat / 1e7);
+        if (!zones.hides(lon / 1e7, lat / 1e7)) {
+            offer(lon, lat, name, false);
+        }
     }
 
-    /** Adds the place of a stay, whose position is in 1e-7 degrees. */
-    void addPlace(int lon, int lat, String name, String town, boolean isHidden) {
-        if (!zones.hides(lon / 1e7, lat / 1e7)) {
-            places.computeIfAbsent(
-                    PlaceId.of(lon, lat), id -> new PlaceChoice(id, name, town, oftenSleptAt.contains(id), isHidden));
+    /** Adds the sleeping places because of which a link would not show a position. */
+    void offerSleepingPlacesAround(double lon, double lat) {
+        if (!zones.hides(lon, lat)) {
+            sleepingPlaces.forEach((place, area) -> {
+                if (area.hides(lon, lat)) {
+                    offer(place.lon(), place.lat(), place.name(), true);
+                }
+            });
         }
+    }
+
+    private void offer(int lon, int lat, Optional<String> name, boolean isSleepingPlace) {
+        places.computeIfAbsent(
+                PlaceId.of(lon, lat),
+                id -> new PlaceChoice(
+                        id,
+                        name.orElseGet(() -> localities.area(lon, lat)),
+                        localities.at(lon, lat).town(),
+                        isSleepingPlace,
+                        link.hides(lon / 1e7, lat / 1e7)));
     }
 
     void addChatPhoto(SharedPhoto photo) {

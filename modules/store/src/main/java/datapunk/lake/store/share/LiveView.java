@@ -18,9 +18,10 @@ final class LiveView {
 
     private LiveView() {}
 
-    static SharedView build(LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Live live) {
+    static SharedView build(
+            LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Live live, Optional<LinkChoices> choices) {
         long latest = System.currentTimeMillis() + Position.MAX_CLOCK_LEAD;
-        Optional<SharedPosition> position = snapshot
+        Optional<SharedPosition> newest = snapshot
                 .rows(
                         LiveView.class,
                         "live_position",
@@ -34,8 +35,9 @@ final class LiveView {
                         row.getInteger("lon") / 1e7,
                         row.getInteger("lat") / 1e7,
                         row.getLong("time"),
-                        Optional.ofNullable(row.getDouble("accuracy")).map(millimetres -> millimetres / 1e3)))
-                .filter(found -> !clipper.hides(found.lon(), found.lat()));
+                        Optional.ofNullable(row.getDouble("accuracy")).map(millimetres -> millimetres / 1e3)));
+        newest.ifPresent(found -> choices.ifPresent(all -> all.offerSleepingPlacesAround(found.lon(), found.lat())));
+        Optional<SharedPosition> position = newest.filter(found -> !clipper.hides(found.lon(), found.lat()));
         var bounds = new ViewBounds();
         position.ifPresent(shown -> bounds.add(shown.lon(), shown.lat()));
         return new SharedView(
@@ -44,6 +46,6 @@ final class LiveView {
                 Optional.empty(),
                 bounds.toBox(),
                 new SharedView.Withheld(0, 0, 0),
-                SharedView.Choices.NONE);
+                choices.map(LinkChoices::build).orElse(SharedView.Choices.NONE));
     }
 }

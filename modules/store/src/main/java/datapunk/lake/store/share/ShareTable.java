@@ -8,7 +8,6 @@ import datapunk.lake.bus.store.share.Share;
 import datapunk.lake.bus.store.share.ShareApi;
 import datapunk.lake.bus.store.share.ShareContent;
 import datapunk.lake.bus.store.share.SharedView;
-import datapunk.lake.geo.privacy.HiddenArea;
 import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
@@ -23,11 +22,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers the calls of {@link ShareApi}. */
 public final class ShareTable {
@@ -74,34 +73,27 @@ public final class ShareTable {
                         .map(Done.DONE));
         bus.answer(
                 ShareApi.VIEW,
-                asked -> snapshots.read(
-                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content(), false)));
+                asked -> snapshots.read(asked.owner(), snapshot -> {
+                    var privacy = new LinkPrivacy(snapshot, asked.content());
+                    return view(snapshot, privacy.clipper(), asked.content(), Optional.empty());
+                }));
         bus.answer(
                 ShareApi.PREVIEW,
                 asked -> snapshots.read(
-                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content(), true)));
+                        asked.owner(),
+                        snapshot -> preview(snapshot, new LinkPrivacy(snapshot, asked.content()), asked.content())));
     }
 
-    private static List<HiddenArea> listAreas(List<PrivacyZone> zones) {
-        return zones.stream()
-                .filter(PrivacyZone::enabled)
-                .map(PrivacyZone::hiddenArea)
-                .toList();
+    private static SharedView preview(LakeSnapshot snapshot, LinkPrivacy privacy, ShareContent content) {
+        return view(snapshot, privacy.clipper(), content, Optional.of(privacy.startChoices()));
     }
 
     private static SharedView view(
-            LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content, boolean isForOwner) {
-        List<HiddenArea> areas = listAreas(zones);
+            LakeSnapshot snapshot, RouteClipper clipper, ShareContent content, Optional<LinkChoices> choices) {
         return switch (content) {
-            case ShareContent.Days days -> {
-                List<HiddenArea> all = new ArrayList<>(areas);
-                all.addAll(ZoneReader.surround(snapshot, days.hiddenPlaces()));
-                Optional<LinkChoices> choices =
-                        isForOwner ? Optional.of(new LinkChoices(snapshot, new RouteClipper(areas))) : Optional.empty();
-                yield new DaysView(snapshot, new RouteClipper(all), days, choices).build();
-            }
-            case ShareContent.Album album -> new AlbumView(snapshot, new RouteClipper(areas), album).build();
-            case ShareContent.Live live -> LiveView.build(snapshot, new RouteClipper(areas), live);
+            case ShareContent.Days days -> new DaysView(snapshot, clipper, days, choices).build();
+            case ShareContent.Album album -> new AlbumView(snapshot, clipper, album, choices).build();
+            case ShareContent.Live live -> LiveView.build(snapshot, clipper, live, choices);
         };
     }
 
@@ -113,32 +105,36 @@ public final class ShareTable {
     }
 
     private static Checked check(LakeSnapshot snapshot, ShareContent content) {
-        List<PrivacyZone> zones = ZoneReader.read(snapshot);
+        LinkChoices.requirePlaces(snapshot, content);
+        var privacy = new LinkPrivacy(snapshot, content);
         ShareContent checked = switch (content) {
-            case ShareContent.Days days -> {
-                LinkChoices.requirePlaces(snapshot, days.hiddenPlaces());
-                yield choosePhotos(snapshot, zones, days);
-            }
+            case ShareContent.Days days -> listOneByOne(days, preview(snapshot, privacy, days));
             case ShareContent.Album album ->
-                new AlbumView(snapshot, new RouteClipper(listAreas(zones)), album).choosePhotos();
+                new AlbumView(snapshot, privacy.clipper(), album, Optional.empty()).choosePhotos();
             case ShareContent.Live live -> live;
         };
-        return new Checked(checked, zones.stream().filter(PrivacyZone::home).toList());
+        return new Checked(checked, privacy.listHomes());
     }
 
-    /** Lists the photos one by one, so that a later import adds none to the link. */
-    private static ShareContent choosePhotos(LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent.Days days) {
-        if (days.photos().filter(List::isEmpty).isPresent()) {
-            return days;
-        }
-        List<SharedView.SharedPhoto> shown =
-                view(snapshot, zones, days, true).photos().toList();
+    /**
+     * Lists the photos, so that a later import adds none to the link, and the hidden sleeping places, so that they stay
+     * hidden when their nights are deleted or no longer recent.
+     */
+    private static ShareContent listOneByOne(ShareContent.Days days, SharedView view) {
+        List<SharedView.SharedPhoto> shown = view.photos().toList();
         LinkChoices.requirePhotos(
                 days.photos(),
                 shown.stream().map(SharedView.SharedPhoto::items).toList(),
                 "A photo must be from these days, and have a position outside your privacy zones and hidden places.");
         List<UUID> items = shown.stream().map(photo -> photo.id().item()).toList();
-        return new ShareContent.Days(days.first(), days.last(), Optional.of(items), days.hiddenPlaces());
+        Stream<String> sleepingPlaces = view.choices().places().stream()
+                .filter(SharedView.PlaceChoice::isOftenSleptAt)
+                .map(SharedView.PlaceChoice::id)
+                .filter(id -> !days.shownPlaces().contains(id));
+        List<String> hidden = Stream.concat(days.hiddenPlaces().stream(), sleepingPlaces)
+                .distinct()
+                .toList();
+        return new ShareContent.Days(days.first(), days.last(), Optional.of(items), hidden, days.shownPlaces());
     }
 
     private Future<Share> insert(ShareApi.CreateShare asked, Checked checked) {
@@ -169,10 +165,9 @@ public final class ShareTable {
                         homes.stream().map(PrivacyZone::lon).toArray(Double[]::new),
                         homes.stream().map(PrivacyZone::lat).toArray(Double[]::new),
                         homes.stream().map(PrivacyZone::radius).toArray(Integer[]::new),
-                        days.map(ShareContent.Days::hiddenPlaces)
-                                .orElse(List.of())
-                                .toArray(String[]::new),
-                        album.map(ShareContent.Album::id).orElse(null))
+                        checked.content().hiddenPlaces().toArray(String[]::new),
+                        album.map(ShareContent.Album::id).orElse(null),
+                        checked.content().shownPlaces().toArray(String[]::new))
                 .map(created -> created.stream().findAny().orElseThrow(TOO_MANY::exception));
     }
 
@@ -200,14 +195,19 @@ public final class ShareTable {
 
     private static ShareContent readContent(Row row, Instant created) {
         Optional<List<UUID>> photos = Optional.of(List.of(row.getArrayOfUUIDs("photos")));
+        List<String> shown = List.of(row.getArrayOfStrings("shown_places"));
         if (row.getString("album") != null) {
-            return new ShareContent.Album(row.getString("album"), photos);
+            return new ShareContent.Album(row.getString("album"), photos, shown);
         }
         LocalDate first = row.getLocalDate("first_day");
         return first == null
-                ? new ShareContent.Live(Optional.ofNullable(row.getString("device")), created)
+                ? new ShareContent.Live(Optional.ofNullable(row.getString("device")), created, shown)
                 : new ShareContent.Days(
-                        first, row.getLocalDate("last_day"), photos, List.of(row.getArrayOfStrings("hidden_places")));
+                        first,
+                        row.getLocalDate("last_day"),
+                        photos,
+                        List.of(row.getArrayOfStrings("hidden_places")),
+                        shown);
     }
 
     private static Share read(Row row) {

@@ -3,8 +3,8 @@ with stale as (
     delete from share_link where shard_key = $1 and expires < now() - interval '30 days'
 ), link as (
     insert into share_link (shard_key, token_hash, password_hash, title, first_day, last_day, photos, device, expires,
-                            hidden_places, album)
-    select $1, $2, $3, $4, $5, $6, $7, $8, $9, $15, $16
+                            hidden_places, album, shown_places)
+    select $1, $2, $3, $4, $5, $6, $7, $8, $9, $15, $16, $17
     where (select count(*) from share_link where shard_key = $1 and expires > now()) < $10::int
     returning *
 ), homes as (

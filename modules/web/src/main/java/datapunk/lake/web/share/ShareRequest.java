@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record ShareRequest(String title, ShareContent content, Instant expires, Optional<String> password) {
     private static final int MAX_DAYS = 366;
     private static final int MAX_LIVE_DAYS = 30;
-    private static final int MAX_HIDDEN_PLACES = 200;
+    private static final int MAX_PLACES = 200;
     private static final int MIN_PASSWORD = 8;
     private static final int MAX_PASSWORD = 200;
     private static final Pattern PASSWORD =
@@ -51,21 +51,23 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
     }
 
     private static ShareContent parseLive(BodyFields body, Instant now) {
-        body.allow("live", "device", "title", "expires", "password");
+        body.allow("live", "device", "shown_places", "title", "expires", "password");
         return new ShareContent.Live(
-                body.find("device", String.class, "a device ID", id -> id.matches("[a-z0-9-]{1,100}")), now);
+                body.find("device", String.class, "a device ID", id -> id.matches("[a-z0-9-]{1,100}")),
+                now,
+                parsePlaces(body, "shown_places"));
     }
 
     private static ShareContent parseAlbum(BodyFields body) {
-        body.allow("album", "photos", "title", "expires", "password", "live");
+        body.allow("album", "photos", "shown_places", "title", "expires", "password", "live");
         String expected = "an ID from GET /api/photos/albums";
         String id = body.find("album", String.class, expected, text -> !text.isEmpty() && text.indexOf(0) < 0)
                 .orElseThrow(() -> BodyFields.invalid("album", expected));
-        return new ShareContent.Album(id, findPhotos(body, true));
+        return new ShareContent.Album(id, findPhotos(body, true), parsePlaces(body, "shown_places"));
     }
 
     private static ShareContent parseDays(BodyFields body) {
-        body.allow("from", "to", "photos", "hidden_places", "title", "expires", "password", "live");
+        body.allow("from", "to", "photos", "hidden_places", "shown_places", "title", "expires", "password", "live");
         LocalDate first = findDate(body, "from")
                 .orElseThrow(
                         () -> BodyFields.malformed(
@@ -75,7 +77,12 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
             throw BodyFields.malformed(
                     "The last day must not be before the first, and a link can show at most " + MAX_DAYS + " days.");
         }
-        return new ShareContent.Days(first, last, findPhotos(body, false), parseHiddenPlaces(body));
+        return new ShareContent.Days(
+                first,
+                last,
+                findPhotos(body, false),
+                parsePlaces(body, "hidden_places"),
+                parsePlaces(body, "shown_places"));
     }
 
     /** Returns nothing for all photos. */
@@ -87,12 +94,12 @@ record ShareRequest(String title, ShareContent content, Instant expires, Optiona
         };
     }
 
-    private static List<String> parseHiddenPlaces(BodyFields body) {
-        String expected = "a list of at most " + MAX_HIDDEN_PLACES + " IDs from GET /api/places";
-        JsonArray ids = body.find("hidden_places", JsonArray.class, expected, list -> list.size() <= MAX_HIDDEN_PLACES)
+    private static List<String> parsePlaces(BodyFields body, String field) {
+        String expected = "a list of at most " + MAX_PLACES + " IDs from GET /api/places";
+        JsonArray ids = body.find(field, JsonArray.class, expected, list -> list.size() <= MAX_PLACES)
                 .orElseGet(JsonArray::new);
         if (!ids.stream().allMatch(id -> id instanceof String text && text.matches("[0-9a-z]{1,9}"))) {
-            throw BodyFields.invalid("hidden_places", expected);
+            throw BodyFields.invalid(field, expected);
         }
         return ids.stream().map(String.class::cast).distinct().toList();
     }

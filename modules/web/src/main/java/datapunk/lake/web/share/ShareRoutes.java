@@ -20,7 +20,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -147,23 +146,22 @@ public final class ShareRoutes {
                 json.put("from", days.first().toString())
                         .put("to", days.last().toString())
                         .putNull("device")
-                        .put("photos", days.photos().orElseThrow().size())
-                        .put("hidden_places", days.hiddenPlaces());
+                        .put("photos", days.photos().orElseThrow().size());
             case ShareContent.Album album ->
                 json.putNull("from")
                         .putNull("to")
                         .putNull("device")
                         .put("album", album.id())
-                        .put("photos", album.photos().orElseThrow().size())
-                        .put("hidden_places", List.of());
+                        .put("photos", album.photos().orElseThrow().size());
             case ShareContent.Live live ->
                 json.putNull("from")
                         .putNull("to")
                         .put("device", live.device().orElse(null))
-                        .put("photos", 0)
-                        .put("hidden_places", List.of());
+                        .put("photos", 0);
         }
-        return json.put("password", share.passwordHash().isPresent())
+        return json.put("hidden_places", share.content().hiddenPlaces())
+                .put("shown_places", share.content().shownPlaces())
+                .put("password", share.passwordHash().isPresent())
                 .put("created", share.created().toString())
                 .put("expires", share.expires().toString())
                 .put("expired", !share.expires().isAfter(Instant.now()))

@@ -64,6 +64,8 @@ public final class VisitorRoutes {
                 .handler(this::unlock);
         router.route("/api/shared/*").handler(guard::admit).handler(ShareGuard::requireGrant);
         router.get("/api/shared").handler(this::limitOpen).handler(this::sendView);
+        router.get("/api/shared/status")
+                .handler(ctx -> ctx.response().setStatusCode(204).end());
         router.get("/api/shared/photos/:id").handler(this::limitOpen).handler(this::sendPhoto);
     }
 
@@ -140,7 +142,11 @@ public final class VisitorRoutes {
                                 .map(SharedPhoto::file)
                                 .findAny());
             case ShareContent.Album album ->
-                views.read(share.owner(), new ShareContent.Album(album.id(), album.photos(), Optional.of(id)), scope)
+                views.read(
+                                share.owner(),
+                                new ShareContent.Album(
+                                        album.id(), album.photos(), album.shownPlaces(), Optional.of(id)),
+                                scope)
                         .map(view -> view.album().orElseThrow().photos().stream()
                                 .filter(photo -> photo.id().equals(id))
                                 .map(AlbumPhoto::file)
@@ -157,6 +163,6 @@ public final class VisitorRoutes {
         if (!id.hasTime() || last.isBefore(first)) {
             throw PHOTO_UNKNOWN.exception();
         }
-        return new ShareContent.Days(first, last, days.photos(), days.hiddenPlaces());
+        return new ShareContent.Days(first, last, days.photos(), days.hiddenPlaces(), days.shownPlaces());
     }
 }

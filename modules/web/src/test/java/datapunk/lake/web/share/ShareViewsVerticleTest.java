@@ -27,7 +27,7 @@ class ShareViewsVerticleTest {
             new Owner(1),
             new UUID(0, 1),
             "",
-            new ShareContent.Live(Optional.empty(), Instant.EPOCH),
+            new ShareContent.Live(Optional.empty(), Instant.EPOCH, List.of()),
             Optional.empty(),
             Instant.EPOCH,
             Instant.MAX,

@@ -3,6 +3,8 @@ package datapunk.lake.app.cli.share;
 import datapunk.lake.app.cli.options.DurationArgument;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -21,6 +23,12 @@ final class LinkOptions {
             names = "--password",
             description = "Protect the link with a password, read from the terminal or from standard input.")
     boolean hasPassword;
+
+    @Option(
+            names = "--show",
+            paramLabel = "PLACE",
+            description = "Show a place where you often sleep, by its name or ID. All others are hidden. Repeatable.")
+    List<String> shownPlaces = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Show what the link would share, and create none.")
     boolean isDryRun;

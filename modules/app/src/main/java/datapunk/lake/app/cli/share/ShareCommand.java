@@ -9,6 +9,7 @@ import datapunk.lake.app.client.AlbumNames;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.ShareClient;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.util.List;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Creates, lists and revokes share links. */
 @Command(
         name = "share",
-        description = "Share a day, a trip, an album or your live position by link, without your privacy zones.",
+        description = "Share a day, a trip, an album or your live position by link, without where you sleep.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = ZonesCommand.class)
 public final class ShareCommand implements Runnable {
@@ -144,6 +145,15 @@ public final class ShareCommand implements Runnable {
                 trips.getFirst().getString("last_day"));
     }
 
+    private static List<String> findSleepingPlaces(JsonObject preview, List<String> wanted) {
+        var offered = new JsonArray(ShareText.listSleepingPlaces(preview).toList());
+        return wanted.stream()
+                .map(place -> ShareOutput.select(
+                                offered, "name", place, "share " + preview.getString("kind") + " ... --dry-run")
+                        .getString("id"))
+                .toList();
+    }
+
     private void create(GlobalOptions options, LinkOptions link, Function<ShareClient, JsonObject> content) {
         JsonObject common = link.addTo(new JsonObject());
         ShareOutput.print(
@@ -151,13 +161,17 @@ public final class ShareCommand implements Runnable {
                 shared.json,
                 client -> {
                     JsonObject request = content.apply(client).mergeIn(common);
+                    if (!link.shownPlaces.isEmpty()) {
+                        request.put("shown_places", findSleepingPlaces(client.preview(request), link.shownPlaces));
+                    }
                     JsonObject view = client.preview(request);
                     if (!options.json && !shared.json) {
                         ShareText.printPreview(view, options.terminal());
                     }
                     if (EditClient.objects(client.listZones().getJsonArray("zones"))
                             .noneMatch(zone -> zone.getBoolean("enabled"))) {
-                        System.err.println("No privacy zone is on, so nothing is hidden. " + ShareText.suggestZone());
+                        System.err.println("No privacy zone is on, so only places where you often sleep are hidden. "
+                                + ShareText.suggestZone());
                     }
                     if (link.hasPassword && !link.isDryRun) {
                         request.put("password", PasswordCommand.readPassword(options));

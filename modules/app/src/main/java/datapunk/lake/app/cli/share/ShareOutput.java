@@ -48,6 +48,7 @@ final class ShareOutput {
         List<JsonObject> found = EditClient.objects(all)
                 .filter(one -> !wanted.isEmpty())
                 .filter(one -> wanted.equalsIgnoreCase(name.apply(one))
+                        || wanted.equals(one.getString("id"))
                         || (wanted.length() >= ShareText.SHORT_ID
                                 && one.getString("id").startsWith(wanted)))
                 .toList();

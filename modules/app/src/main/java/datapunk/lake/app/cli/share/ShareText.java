@@ -70,11 +70,25 @@ final class ShareText {
             case "live" ->
                 out.say(
                         view.getValue("position") == null
-                                ? "No position is visible yet. Visitors see one when your device reports from outside your privacy zones."
-                                : "Visitors see your current position, except in your privacy zones.");
+                                ? "No position is visible yet. Visitors see one when your device reports from outside your privacy zones and sleeping places."
+                                : "Visitors see your current position, except in your privacy zones and where you often sleep.");
             case "album" -> printAlbum(view, out);
             default -> printDays(view, out);
         }
+        listSleepingPlaces(view)
+                .forEach(place -> out.say(
+                        place.getBoolean("hidden")
+                                ? "Hidden: " + place.getString("name")
+                                        + ", where you often sleep or recently slept. To show it, add --show "
+                                        + place.getString("id")
+                                : "Visitors see " + place.getString("name")
+                                        + ", where you often sleep or recently slept."));
+    }
+
+    /** The places of a preview that a link hides unless it is told to show them. */
+    static Stream<JsonObject> listSleepingPlaces(JsonObject view) {
+        return objects(view.getJsonObject("choices").getJsonArray("places"))
+                .filter(place -> place.getBoolean("often_slept_at"));
     }
 
     private static void printAlbum(JsonObject view, Terminal out) {
@@ -89,7 +103,7 @@ final class ShareText {
             out.say("That is too many for one link. Choose some of them in the web interface.");
         }
         JsonObject withheld = view.getJsonObject("withheld");
-        printLeftOut(withheld.getInteger("photos"), "photo", " from privacy zones", out);
+        printLeftOut(withheld.getInteger("photos"), "photo", " from privacy zones or hidden places", out);
         printLeftOut(withheld.getInteger("from_chats"), "picture", " from chats", out);
         printLeftOut(withheld.getInteger("videos"), "video", "", out);
         printLeftOut(withheld.getInteger("without_file"), "photo", " without a file", out);
@@ -110,16 +124,12 @@ final class ShareText {
         if (withheld.stream().anyMatch(entry -> !entry.getValue().equals(0))) {
             out.say("Left out or shortened for privacy: " + count(withheld::getInteger) + ".");
         }
-        JsonObject choices = view.getJsonObject("choices");
-        int fromChats = choices.getJsonArray("chat_photos").size();
+        int fromChats =
+                view.getJsonObject("choices").getJsonArray("chat_photos").size();
         if (fromChats > 0) {
             out.say("Left out: " + TextFormat.number(fromChats, "picture")
                     + " from chats. To share such pictures, pick them one by one in the web interface.");
         }
-        objects(choices.getJsonArray("places"))
-                .filter(place -> place.getBoolean("often_slept_at"))
-                .forEach(place -> out.say("Visitors see " + place.getString("name")
-                        + ", where you often sleep. To hide it, add a privacy zone or share in the web interface."));
     }
 
     private static int sumSizes(JsonObject view, String field) {
@@ -154,7 +164,7 @@ final class ShareText {
                 objects(response.getJsonArray("zones")).map(ShareText::toRow).toList();
         TextFormat.table(rows).forEach(out::say);
         if (rows.isEmpty()) {
-            out.say("No home is known yet, so nothing is hidden. " + suggestZone());
+            out.say("No home is known yet, so links hide only places where you often sleep. " + suggestZone());
         }
     }
 

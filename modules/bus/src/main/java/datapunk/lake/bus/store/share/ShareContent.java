@@ -13,13 +13,18 @@ public sealed interface ShareContent {
      * The stays and routes of some local days.
      *
      * @param photos an item of each photo that is shown; empty for all photos but those of chats
-     * @param hiddenPlaces the IDs of places that are hidden like privacy zones
      */
-    record Days(LocalDate first, LocalDate last, Optional<List<UUID>> photos, List<String> hiddenPlaces)
+    record Days(
+            LocalDate first,
+            LocalDate last,
+            Optional<List<UUID>> photos,
+            List<String> hiddenPlaces,
+            List<String> shownPlaces)
             implements ShareContent {
         public Days {
             photos = photos.map(List::copyOf);
             hiddenPlaces = List.copyOf(hiddenPlaces);
+            shownPlaces = List.copyOf(shownPlaces);
         }
 
         @Override
@@ -35,14 +40,16 @@ public sealed interface ShareContent {
      * @param photos an item of each photo that is shown; empty for all that may be shared
      * @param only narrows the view to one photo, for a visitor who asks for its picture
      */
-    record Album(String id, Optional<List<UUID>> photos, Optional<ItemId> only) implements ShareContent {
+    record Album(String id, Optional<List<UUID>> photos, List<String> shownPlaces, Optional<ItemId> only)
+            implements ShareContent {
         public Album {
+            shownPlaces = List.copyOf(shownPlaces);
             photos = photos.map(List::copyOf);
         }
 
         /** The whole view. */
-        public Album(String id, Optional<List<UUID>> photos) {
-            this(id, photos, Optional.empty());
+        public Album(String id, Optional<List<UUID>> photos, List<String> shownPlaces) {
+            this(id, photos, shownPlaces, Optional.empty());
         }
 
         @Override
@@ -57,7 +64,11 @@ public sealed interface ShareContent {
      * @param device empty for the newest position of any own device
      * @param created when the sharing began
      */
-    record Live(Optional<String> device, Instant created) implements ShareContent {
+    record Live(Optional<String> device, Instant created, List<String> shownPlaces) implements ShareContent {
+        public Live {
+            shownPlaces = List.copyOf(shownPlaces);
+        }
+
         @Override
         public String kind() {
             return "live";
@@ -66,4 +77,12 @@ public sealed interface ShareContent {
 
     /** Its name in the API. */
     String kind();
+
+    /** The IDs of places that are hidden like privacy zones, besides those where the owner often sleeps. */
+    default List<String> hiddenPlaces() {
+        return List.of();
+    }
+
+    /** The IDs of places where the owner often sleeps, and which they have chosen to show. */
+    List<String> shownPlaces();
 }
