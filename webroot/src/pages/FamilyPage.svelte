@@ -18,7 +18,7 @@
 
   /** Where the members who share their position are now. */
   const s = w.family
-  const POLL_INTERVAL = 5000
+  const POLL_INTERVAL = 4000
   /** Positions that the server has not confirmed for so long are hidden, because a member may have opted out. */
   const CONFIRMED_FOR = 10_000
   /** The greatest zoom at which the map opens. Without streets, only towns and coasts show where somebody is. */

@@ -220,8 +220,8 @@ class FamilyFriendsIT {
     @Tag("slow")
     void optingOutOrDeletingThroughAnotherProcessTakesEffectAtTheNextPoll() throws Exception {
         assertTrue(
-                2 * Math.max(Roster.POLL_MILLIS, LiveVerticle.FRIENDS_MILLIS) <= 10_000,
-                "two polls fit into ten seconds");
+                Math.max(Roster.POLL_MILLIS, LiveVerticle.FRIENDS_MILLIS) <= 4_000,
+                "a poll and its query fit into five seconds");
         assertRemovedAtNextPoll(() -> setSharing(lake, ben, false));
         setSharing(lake, ben, true);
         assertRemovedAtNextPoll(() -> lake.ask(AccountApi.DELETE, new AccountApi.DeleteMember(ben)));

@@ -24,6 +24,7 @@ import datapunk.lake.web.audit.AuditHandler;
 import datapunk.lake.web.audit.AuditRoute;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.CredentialChanges;
 import datapunk.lake.web.auth.KeyRoutes;
 import datapunk.lake.web.auth.OpenAccess;
 import datapunk.lake.web.auth.SameOrigin;
@@ -138,6 +139,7 @@ final class WebRoutes {
     private final VisitorRoutes visitors;
     private final SharedMapRoutes sharedMap;
     private final BodyMemory bodies = new BodyMemory();
+    private final CredentialChanges credentialChanges = new CredentialChanges();
     private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
     private final String startId;
@@ -186,7 +188,8 @@ final class WebRoutes {
         ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
         addCommon(router);
-        var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
+        var authenticator = new Authenticator(
+                bus, WebConfig.OWNER, config.localKey(), InstantSource.system(), credentialChanges::count);
         var proxy = new ShardProxy(
                 bus, shards, new ShardConnections(vertx, config.edge().shardTrust()));
         var shardRouter = new ShardRouter(shards, homes, proxy, config.localKey(), connections::known);
@@ -197,9 +200,7 @@ final class WebRoutes {
                 connections::known,
                 ReceiveHandler.PATIENCE);
         router.route().handler(receivers);
-        router.route().handler(new SecurityHeaders());
-        router.route().handler(new AddressCheck());
-        router.route().handler(new SameOrigin(config.open(), config.edge().url()));
+        addForAllButDevices(router);
         var access = OpenAccess.watch(vertx, bus, config.open());
         var session = new SessionRoutes(bus, access, config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
@@ -251,6 +252,14 @@ final class WebRoutes {
         router.route().handler(new ShardGate(shards, connections::known));
         router.route().handler(connections::asked);
         router.route().handler(new UrlLimit());
+    }
+
+    /** Adds the handlers that see every request that no receiver has taken. */
+    private void addForAllButDevices(Router router) {
+        router.route().handler(new SecurityHeaders());
+        router.route().handler(new AddressCheck());
+        router.route().handler(new SameOrigin(config.open(), config.edge().url()));
+        router.route().handler(credentialChanges);
     }
 
     /** No request of a visitor goes on to the routes that follow. */

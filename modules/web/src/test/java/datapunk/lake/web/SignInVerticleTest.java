@@ -101,15 +101,12 @@ class SignInVerticleTest {
                     rig.send(HttpMethod.DELETE, "/api/session", bearer(secret), NOTHING)
                             .status());
             assertTrue(rig.sessions.isEmpty());
-            awaitRefusal(rig, secret);
+            assertEquals(
+                    401,
+                    rig.send(HttpMethod.GET, "/api/session", bearer(secret), NOTHING)
+                            .status(),
+                    "at once");
         }
-    }
-
-    /** The lake asks the database again every few seconds, so every process refuses an ended session soon. */
-    private static void awaitRefusal(WebRig rig, String secret) {
-        WebRig.awaitTrue(() -> rig.send(HttpMethod.GET, "/api/session", bearer(secret), NOTHING)
-                        .status()
-                == 401);
     }
 
     @Test

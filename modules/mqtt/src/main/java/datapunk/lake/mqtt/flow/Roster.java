@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Follows the devices of an account: soon after a change, and every few seconds for those of other processes. */
 public final class Roster {
     private static final long TICK_MILLIS = 500;
-    private static final int QUIET_TICKS = 10;
+    private static final int QUIET_TICKS = 8;
 
     /** The time between two lists while nothing changes in this process. */
     public static final long POLL_MILLIS = QUIET_TICKS * TICK_MILLIS;

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 /** Finds the caller behind an access token or the secret of a session. For one event loop. */
 public final class Authenticator {
@@ -46,12 +47,16 @@ public final class Authenticator {
     private final Caller localCaller;
     private final RecentAccounts recent;
 
-    /** Accepts what the store knows, and the local key as a token of the owner. */
-    public Authenticator(Bus bus, Owner owner, String localKey, InstantSource clock) {
+    /**
+     * Accepts what the store knows, and the local key as a token of the owner.
+     *
+     * @param changes see {@link CredentialChanges#count}
+     */
+    public Authenticator(Bus bus, Owner owner, String localKey, InstantSource clock, LongSupplier changes) {
         this.bus = bus;
         this.localKey = Token.of(localKey);
         this.localCaller = new Caller(new Account(owner, "owner"), true, Optional.empty());
-        this.recent = new RecentAccounts(clock);
+        this.recent = new RecentAccounts(clock, changes);
         bus.subscribe(AccountApi.CHANGED, account -> recent.removeAll(account.owner()));
     }
 
@@ -138,7 +143,7 @@ public final class Authenticator {
     }
 
     /**
-     * Whether a caller is still signed in. A session that ended, here or in another process, is noticed within seconds.
+     * Whether a caller is still signed in. A session that ended in another process is noticed within five seconds.
      */
     public Future<Boolean> isSignedIn(Caller caller) {
         return isSignedIn(caller.secretHash());
@@ -164,9 +169,10 @@ public final class Authenticator {
     }
 
     private Future<Account> lookUp(String hash) {
+        RecentAccounts.Lookup lookup = recent.startLookup(hash);
         Future<Account> answer = bus.ask(StoreApi.FIND_ACCOUNT, new FindAccount(hash));
         return (recent.remembers(hash) ? answer.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS) : answer)
-                .onSuccess(account -> recent.add(hash, account))
+                .onSuccess(account -> recent.add(lookup, account))
                 .recover(error -> {
                     if (isRefused(error)) {
                         recent.remove(hash);

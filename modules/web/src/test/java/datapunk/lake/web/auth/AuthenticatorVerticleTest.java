@@ -42,7 +42,8 @@ class AuthenticatorVerticleTest {
             searched.incrementAndGet();
             return answer;
         });
-        authenticator = new Authenticator(bus, new Owner(1), "local-key-of-this-start-0123456789abcdef", clock);
+        authenticator =
+                new Authenticator(bus, new Owner(1), "local-key-of-this-start-0123456789abcdef", clock, () -> 0);
     }
 
     private Caller authenticate() throws Exception {

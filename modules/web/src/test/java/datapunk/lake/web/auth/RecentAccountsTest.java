@@ -15,26 +15,37 @@ import org.junit.jupiter.api.Test;
 class RecentAccountsTest {
     private final AtomicLong now = new AtomicLong();
     private final InstantSource clock = () -> Instant.ofEpochMilli(now.get());
-    private final RecentAccounts recent = new RecentAccounts(clock);
+    private final AtomicLong changes = new AtomicLong();
+    private final RecentAccounts recent = new RecentAccounts(clock, changes::get);
     private final Account anna = new Account(new Owner(7), "anna");
 
     @Test
     void anAccountIsKeptForSomeSecondsAndAskedForBefore() {
-        recent.add("hash", anna);
+        recent.add(recent.startLookup("hash"), anna);
         assertFalse(recent.isDue("hash"));
-        now.set(3_000);
+        now.set(2_000);
         assertTrue(recent.isDue("hash"));
         assertFalse(recent.isDue("hash"), "one look-up is enough");
-        now.set(9_999);
+        now.set(3_999);
         assertEquals(Optional.of(anna), recent.of("hash"));
-        now.set(10_000);
+        now.set(4_000);
         assertEquals(Optional.empty(), recent.of("hash"));
+    }
+
+    @Test
+    void aChangeOfCredentialsAlsoVoidsALookupThatIsUnderWay() {
+        recent.add(recent.startLookup("hash"), anna);
+        RecentAccounts.Lookup underWay = recent.startLookup("hash");
+        changes.incrementAndGet();
+        recent.add(underWay, anna);
+        assertEquals(Optional.empty(), recent.of("hash"));
+        assertEquals(Optional.empty(), recent.ofWhileAway("hash"));
     }
 
     @Test
     void theOldestAccountIsRemovedWhenFull() {
         for (int i = 0; i <= 256; i++) {
-            recent.add("hash" + i, anna);
+            recent.add(recent.startLookup("hash" + i), anna);
         }
         assertEquals(Optional.empty(), recent.of("hash0"));
         assertEquals(Optional.of(anna), recent.of("hash1"));
@@ -44,7 +55,7 @@ class RecentAccountsTest {
     @Test
     void aClockThatIsSetBackKeepsNoEndedSessionAlive() {
         now.set(3_600_000);
-        recent.add("hash", anna);
+        recent.add(recent.startLookup("hash"), anna);
         now.set(0);
         assertEquals(Optional.empty(), recent.of("hash"));
         assertFalse(recent.remembers("hash"));
