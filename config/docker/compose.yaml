@@ -18,7 +18,7 @@ services:
       LAKE_COMMAND: docker compose exec lake lake
       TZ: ${TZ:-UTC}
     ports:
-      # Set LISTEN=0.0.0.0:8080 and LAKE_URL in .env to accept other devices.
+      # Set LISTEN=0.0.0.0:8080 and LAKE_URL=https://HOST:8080 in .env to accept other devices.
       - "${LISTEN:-127.0.0.1:8080}:8080"
     volumes:
       - lake:/data

@@ -16,6 +16,10 @@
       <artifactId>lake-recovery</artifactId>
     </dependency>
     <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-edge</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>

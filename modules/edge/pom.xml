@@ -32,6 +32,10 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-testkit</artifactId>
       <scope>test</scope>

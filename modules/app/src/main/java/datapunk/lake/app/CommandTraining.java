@@ -40,7 +40,15 @@ public final class CommandTraining {
         try {
             int port = server.getAddress().getPort();
             new RunningProcess(
-                            ProcessHandle.current().pid(), "127.0.0.1", port, "key", false, false, 0, Optional.empty())
+                            ProcessHandle.current().pid(),
+                            "127.0.0.1",
+                            port,
+                            "key",
+                            false,
+                            false,
+                            0,
+                            Optional.empty(),
+                            Optional.empty())
                     .write(Path.of(args[0]));
             for (String command : COMMANDS) {
                 int code = ScopedValue.where(GlobalOptions.ENVIRONMENT, Map.of("LAKE_DATA", args[0]))

@@ -70,7 +70,7 @@ class ArchitectureTest {
             Map.entry("objects", Set.of("bus", "model")),
             Map.entry("backup", Set.of("objects", "store", "servers", "pg", "bus", "model")),
             Map.entry("recovery", Set.of("backup", "store", "servers", "pg", "bus", "model")),
-            Map.entry("cluster", Set.of("recovery", "backup", "servers", "pg", "bus", "model")),
+            Map.entry("cluster", Set.of("recovery", "backup", "servers", "edge", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(

@@ -5,22 +5,26 @@ import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;
 import io.vertx.core.net.KeyCertOptions;
-import java.security.cert.CertificateParsingException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 
-/** The person's own certificate, which follows its files. Thread-safe. */
+/** The lake's certificate, which follows its files. Thread-safe. */
 public final class Certificate {
     private static final Logger LOG = Logger.getLogger(Certificate.class.getName());
     private static final Duration WARNING = Duration.ofDays(14);
-    /** Type of a DNS name among the alternative names, RFC 5280. */
-    private static final Integer DNS_NAME = 2;
 
     private final EdgeConfig.Tls files;
     private final ServerKeys keys;
@@ -41,15 +45,23 @@ public final class Certificate {
 
     /** The first host name that it is made for, without wildcards and {@code localhost}. */
     public Optional<String> hostName() {
-        try {
-            return Stream.ofNullable(own().getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(name -> DNS_NAME.equals(name.getFirst()))
-                    .map(name -> String.valueOf(name.get(1)))
-                    .filter(name -> name.matches("[A-Za-z0-9.-]+") && !name.equals("localhost"))
-                    .findFirst();
-        } catch (CertificateParsingException e) {
-            return Optional.empty();
+        return keys.newest().listHosts().stream()
+                .filter(name -> Proxies.literal(name).isEmpty())
+                .filter(name -> name.matches("[A-Za-z0-9.-]+") && !name.equals("localhost"))
+                .findFirst();
+    }
+
+    /** The SHA-256 of the certificate in a PEM file, as browsers and OpenSSL show it. */
+    public static String readFingerprint(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] encoded = CertificateFactory.getInstance("X.509")
+                    .generateCertificate(in)
+                    .getEncoded();
+            return HexFormat.ofDelimiter(":")
+                    .withUpperCase()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot read the certificate " + file + ".", e);
         }
     }
 
@@ -60,6 +72,7 @@ public final class Certificate {
     /** Reads the files again, and blocks meanwhile. If they are wrong or half written, the certificate stays. */
     void refresh() {
         try {
+            files.own().ifPresent(own -> own.renewIfNeeded(Instant.now()));
             PemPair found = PemPair.read(files);
             trouble = Optional.empty();
             if (!found.chain().equals(keys.newest().chain())) {
@@ -67,7 +80,7 @@ public final class Certificate {
                 LOG.info(() ->
                         "event=certificate-renewed until=" + own().getNotAfter().toInstant());
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             if (trouble.isEmpty()) {
                 LOG.warning(() -> "event=certificate-kept why=\"" + e.getMessage() + "\"");
             }
@@ -81,7 +94,8 @@ public final class Certificate {
         Duration left = Duration.between(now, end);
         Duration lifetime = Duration.between(own().getNotBefore().toInstant(), end);
         boolean due = left.compareTo(WARNING) < 0 && left.compareTo(lifetime.dividedBy(5)) < 0;
-        String detail = (left.isNegative() ? "The certificate expired at " : "The certificate is valid until ")
+        String detail = (files.own().isPresent() ? "The self-signed certificate" : "The certificate")
+                + (left.isNegative() ? " expired at " : " is valid until ")
                 + end
                 + (due ? "; renew " + files.certificate() + "." : ".");
         return new Report(

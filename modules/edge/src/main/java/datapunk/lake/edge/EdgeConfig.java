@@ -27,8 +27,36 @@ public record EdgeConfig(
         this(tls, url, proxies, limits, Optional.empty());
     }
 
-    /** PEM files. @param certificate that of the lake, then those of its issuers @param key without a password */
-    public record Tls(Path certificate, Path key) {}
+    /**
+     * PEM files.
+     *
+     * @param certificate that of the lake, then those of its issuers
+     * @param key without a password
+     * @param own present if the lake makes the files itself; its port then also speaks plain HTTP
+     */
+    public record Tls(Path certificate, Path key, Optional<OwnCertificate> own) {
+        /** The files of the user. */
+        public Tls(Path certificate, Path key) {
+            this(certificate, key, Optional.empty());
+        }
+    }
+
+    /** Whether nothing says how a network beyond loopback is secured: no certificate, proxy or {@code http://} URL. */
+    public boolean leavesTransportOpen() {
+        return tls.isEmpty()
+                && proxies.isEmpty()
+                && url.filter(named -> named.getScheme().equals("http")).isEmpty();
+    }
+
+    /** The same with a certificate that the lake makes. */
+    public EdgeConfig with(OwnCertificate own) {
+        return new EdgeConfig(Optional.of(own.files()), url, proxies, limits, shardTrust);
+    }
+
+    /** Whether the certificate is one that the lake makes. */
+    public boolean hasOwnCertificate() {
+        return tls.flatMap(Tls::own).isPresent();
+    }
 
     /**
      * Rate limits; an empty one is off.

@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class EdgeModule implements LakeModule {
     private final Vertx vertx;
     private final Optional<Certificate> certificate;
+    private final boolean hasOwnCertificate;
     private final RateLimits limits;
     private final EdgeVerticle verticle;
     private volatile Optional<String> deployment = Optional.empty();
@@ -19,6 +20,7 @@ public final class EdgeModule implements LakeModule {
     public EdgeModule(Vertx vertx, Bus bus, EdgeConfig config, Optional<String> redisUrl) {
         this.vertx = vertx;
         this.certificate = config.tls().map(Certificate::new);
+        this.hasOwnCertificate = config.hasOwnCertificate();
         this.limits = new RateLimits(vertx, config.limits(), TimeMeter.SYSTEM_NANOTIME);
         this.verticle = new EdgeVerticle(bus, certificate, limits, redisUrl);
     }
@@ -26,6 +28,11 @@ public final class EdgeModule implements LakeModule {
     /** The certificate, if the lake has one. */
     public Optional<Certificate> certificate() {
         return certificate;
+    }
+
+    /** Whether the lake has made the certificate, so that phones, which do not trust it, need plain HTTP too. */
+    public boolean hasOwnCertificate() {
+        return hasOwnCertificate;
     }
 
     /** The rate limits. */

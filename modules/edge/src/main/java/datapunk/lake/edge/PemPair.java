@@ -15,16 +15,23 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.X509KeyManager;
 
 /** A chain of certificates and the key that belongs to the first of them. */
 record PemPair(List<X509Certificate> chain, PrivateKey key) {
     private static final int MAX_BYTES = 1 << 20;
+    /** The types of DNS names and IP addresses among the alternative names, RFC 5280. */
+    private static final Set<Object> HOST_TYPES = Set.of(2, 7);
+
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
@@ -94,6 +101,19 @@ record PemPair(List<X509Certificate> chain, PrivateKey key) {
             return keys.getPrivateKey(keys.getServerAliases(own.getPublicKey().getAlgorithm(), null)[0]);
         } catch (Exception e) {
             throw new IllegalArgumentException(otherwise, e);
+        }
+    }
+
+    /** The host names and IP addresses that the first certificate is for. */
+    List<String> listHosts() {
+        try {
+            return Stream.ofNullable(chain.getFirst().getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> HOST_TYPES.contains(name.getFirst()))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        } catch (CertificateParsingException _) {
+            return List.of();
         }
     }
 

@@ -74,7 +74,7 @@ class CertificateVerticleTest {
         var options = new HttpServerOptions()
                 .setSsl(true)
                 .setSslHandshakeTimeout(3600)
-                .setSslEngineOptions(new Handshakes(1))
+                .setSslEngineOptions(new Handshakes(1, false))
                 .setKeyCertOptions(read(files.certificate(), files.key()).options());
         Vertx vertx = Vertx.vertx();
         try {

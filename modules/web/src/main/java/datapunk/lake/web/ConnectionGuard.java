@@ -21,12 +21,13 @@ final class ConnectionGuard {
 
     private final InstantSource clock;
     private final EdgeModule edge;
-    private final Handshakes handshakes = new Handshakes(ROOM);
+    private final Handshakes handshakes;
     private final OpenConnections<HttpConnection> connections = new OpenConnections<>(ROOM, HEADERS.toMillis());
 
     ConnectionGuard(InstantSource clock, EdgeModule edge) {
         this.clock = clock;
         this.edge = edge;
+        this.handshakes = new Handshakes(ROOM, edge.hasOwnCertificate());
     }
 
     /** What else guards connections: the certificate and the rate limits. */

@@ -27,6 +27,7 @@ import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.CredentialChanges;
 import datapunk.lake.web.auth.KeyRoutes;
 import datapunk.lake.web.auth.OpenAccess;
+import datapunk.lake.web.auth.PlainHttpGuard;
 import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
@@ -249,6 +250,9 @@ final class WebRoutes {
         new FailureHandler().guard(router);
         router.route().handler(new RequestTracing(bus.tracing()));
         router.route().handler(Client.behind(config.edge().proxies()));
+        if (config.edge().hasOwnCertificate()) {
+            router.route().handler(PlainHttpGuard.marking(config.edge().url()));
+        }
         router.route().handler(new ShardGate(shards, connections::known));
         router.route().handler(connections::asked);
         router.route().handler(new UrlLimit());
@@ -258,6 +262,7 @@ final class WebRoutes {
     private void addForAllButDevices(Router router) {
         router.route().handler(new SecurityHeaders());
         router.route().handler(new AddressCheck());
+        router.route().handler(new PlainHttpGuard());
         router.route().handler(new SameOrigin(config.open(), config.edge().url()));
         router.route().handler(credentialChanges);
     }

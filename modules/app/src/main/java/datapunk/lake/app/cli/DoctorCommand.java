@@ -7,6 +7,7 @@ import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ServerUrls;
+import datapunk.lake.app.run.DiskEncryption;
 import datapunk.lake.app.run.ManagedPostgres;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupTarget;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -40,6 +42,8 @@ final class DoctorCommand implements Callable<Integer> {
     private static final String DATABASE = "postgresql";
     /** The lake works without Redis, so its absence is not an error. */
     private static final String REDIS = "redis";
+    /** It also works on a disk without encryption. */
+    private static final String DISK = "disk";
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -82,6 +86,7 @@ final class DoctorCommand implements Callable<Integer> {
             findings.add(backups(config));
         }
         findings.addAll(ArchiveFindings.of(config));
+        findings.add(disk(config));
         findings.addAll(DecoderFindings.of(Tools.installed()));
         findings.addAll(DecoderFindings.of(DocumentTools.installed()));
         boolean fit = true;
@@ -103,7 +108,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private static boolean isOptional(Finding finding) {
-        return finding.what().equals(REDIS) || DecoderFindings.NAMES.contains(finding.what());
+        return Set.of(REDIS, DISK).contains(finding.what()) || DecoderFindings.NAMES.contains(finding.what());
     }
 
     private static Finding database(String url) {
@@ -124,6 +129,16 @@ final class DoctorCommand implements Callable<Integer> {
     private static Finding redis() {
         return new Finding(
                 REDIS, true, "External server (lake.redis.url). Check it with: " + CommandName.with("status"), "");
+    }
+
+    private static Finding disk(LakeConfig config) {
+        String disk = "the disk of " + config.data();
+        String risk = "Whoever takes an unencrypted disk can read all your data; LUKS or FileVault prevents that.";
+        return switch (DiskEncryption.of(config.data())) {
+            case ENCRYPTED -> new Finding(DISK, true, "The system encrypts " + disk + ".", "");
+            case NOT_ENCRYPTED -> new Finding(DISK, false, "The system does not encrypt " + disk + ".\n" + risk, "");
+            case UNKNOWN -> new Finding(DISK, false, "Cannot tell whether " + disk + " is encrypted.\n" + risk, "");
+        };
     }
 
     private static Finding backups(LakeConfig config) {
@@ -148,7 +163,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private void say(Finding f) {
-        String mark = f.fit() ? "ok" : isOptional(f) ? "absent" : "missing";
+        String mark = f.fit() ? "ok" : f.what().equals(DISK) ? "warning" : isOptional(f) ? "absent" : "missing";
         String[] lines = f.sentence().split("\n", -1);
         options.terminal().say(String.format(Locale.ROOT, "  %-8s %s: %s", mark, f.what(), lines[0]));
         Stream.of(lines).skip(1).forEach(line -> options.terminal().say("             " + line));

@@ -33,6 +33,7 @@ final class LinkCommand implements Callable<Integer> {
                 System.out.println(new JsonObject()
                         .put("url", link.url())
                         .put("seconds", link.validity().map(Duration::toSeconds).orElse(null))
+                        .put("fingerprint", link.readFingerprint().orElse(null))
                         .encode());
             }
         }

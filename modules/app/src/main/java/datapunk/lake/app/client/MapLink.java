@@ -2,6 +2,7 @@ package datapunk.lake.app.client;
 
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.edge.Certificate;
 import datapunk.lake.model.program.CommandName;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,18 +13,18 @@ import java.util.Optional;
  *
  * @param url the whole link
  * @param validity how long the code works, if there is one
- * @param forPhones whether other devices can open it
+ * @param process serves it
  */
-public record MapLink(String url, Optional<Duration> validity, boolean forPhones) {
+public record MapLink(String url, Optional<Duration> validity, RunningProcess process) {
 
     /** A link with this code. */
     public static MapLink of(RunningProcess process, String code, Duration validity) {
-        return new MapLink(process.address() + "/#code=" + code, Optional.of(validity), process.inNetwork());
+        return new MapLink(process.address() + "/#code=" + code, Optional.of(validity), process);
     }
 
     /** A link without a code, for a lake that is open. */
     public static MapLink open(RunningProcess process) {
-        return new MapLink(process.address().toString(), Optional.empty(), process.inNetwork());
+        return new MapLink(process.address().toString(), Optional.empty(), process);
     }
 
     /** A new link to a running lake. */
@@ -41,10 +42,25 @@ public record MapLink(String url, Optional<Duration> validity, boolean forPhones
         out.say("  Your map: " + url);
         validity.ifPresent(time -> out.say("  The link signs in one browser and expires in " + text(time)
                 + ". Get a new one with: " + CommandName.with("link")));
-        if (forPhones) {
+        process.findLocalAddress()
+                .ifPresent(local -> out.say("  On this computer: " + local + url.substring(url.indexOf("/#"))));
+        readFingerprint().ifPresent(fingerprint -> explainWarning(fingerprint, out));
+        if (process.inNetwork()) {
             out.say("");
             out.qrCode(url);
         }
+    }
+
+    /** The SHA-256 of the certificate, if the lake has made it. */
+    public Optional<String> readFingerprint() {
+        return process.ownCertificate().map(Certificate::readFingerprint);
+    }
+
+    private static void explainWarning(String fingerprint, Terminal out) {
+        out.say("");
+        out.say("  The lake encrypts this link with a certificate that it has made itself, so each browser warns once");
+        out.say("  that the connection is not private. Go on only if its certificate has this SHA-256 fingerprint:");
+        out.say("    " + fingerprint);
     }
 
     private static String text(Duration time) {

@@ -3,18 +3,16 @@ package datapunk.lake.app.monitoring;
 import datapunk.lake.alerts.AlertsModule;
 import datapunk.lake.alerts.check.Checks;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.net.HostName;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.monitor.telemetry.Telemetry;
 import datapunk.lake.pg.Database;
 import datapunk.lake.web.WebConfig;
 import io.vertx.core.Vertx;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 
 /** Tells the metrics and the alerts which database and folders to watch. */
 public record MonitoringModules(Vertx vertx, Bus bus, LakeConfig config, String databaseUrl) {
@@ -30,7 +28,7 @@ public record MonitoringModules(Vertx vertx, Bus bus, LakeConfig config, String 
         var lake = new AlertsModule.Lake(
                 databaseUrl,
                 WebConfig.OWNER,
-                new Checks.Host(folderId, hostName(), folders()),
+                new Checks.Host(folderId, HostName.read().orElse("the server"), folders()),
                 config.data().resolve("alerts.json"),
                 config.edge().url().map(url -> url.resolve("/#/alerts")));
         return new AlertsModule(vertx, bus, config.monitoring().alerts(), lake);
@@ -49,14 +47,5 @@ public record MonitoringModules(Vertx vertx, Bus bus, LakeConfig config, String 
             folders.put("backup", config.backup().folder());
         }
         return folders;
-    }
-
-    /** Java's own way to get it also resolves it, which may ask a DNS server. */
-    private static String hostName() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException _) {
-            return Objects.requireNonNullElse(System.getenv("HOSTNAME"), "the server");
-        }
     }
 }

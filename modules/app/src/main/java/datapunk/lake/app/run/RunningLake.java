@@ -20,7 +20,9 @@ import datapunk.lake.cache.CacheModule;
 import datapunk.lake.connections.ConnectionsConfig;
 import datapunk.lake.connections.ConnectionsModule;
 import datapunk.lake.edge.Certificate;
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.edge.OwnCertificate;
 import datapunk.lake.immich.ImmichModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
@@ -47,6 +49,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -105,7 +108,8 @@ public final class RunningLake implements AutoCloseable {
             var sample = new SampleFile(config.data());
             Umask.ownerOnly();
             String key = AccessTokens.create();
-            WebConfig webConfig = web(config, key, sample, version);
+            Optional<OwnCertificate> own = TransportSecurity.findOwnCertificate(config);
+            WebConfig webConfig = web(config, own.map(config.edge()::with).orElse(config.edge()), key, sample, version);
             Optional<String> certified =
                     config.edge().tls().map(Certificate::new).flatMap(Certificate::hostName);
             LakeRestore.settle(config.data());
@@ -115,6 +119,7 @@ public final class RunningLake implements AutoCloseable {
             first.ifPresent(closeables::push);
             closeToOthers(config.data(), steps);
             FreePort.check(config);
+            own.ifPresent(certificate -> certificate.renewIfNeeded(Instant.now()));
             FreePort.warning(config).ifPresent(warning -> steps.print("  Notice: " + warning));
             SystemLocale.fileNameWarning().ifPresent(warning -> notice(warning, steps));
             Backends backends = Backends.start(config, steps);
@@ -130,7 +135,7 @@ public final class RunningLake implements AutoCloseable {
             Vertx vertx = SystemResolver.install(telemetry.vertx(new VertxOptions().setPreferNativeTransport(true)));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx, telemetry.tracing(), config.createResultMemory());
-            var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());
+            var edge = new EdgeModule(vertx, bus, webConfig.edge(), backends.redisUrl());
             var web = new WebModule(
                     vertx, bus, webConfig, edge, config.storage().objects().originals());
             CacheConfig cache = cache(config, backends, steps);
@@ -166,7 +171,15 @@ public final class RunningLake implements AutoCloseable {
                         .map(name -> URI.create("https://" + name + ":" + web.port())));
         long pid = ProcessHandle.current().pid();
         return new RunningProcess(
-                pid, config.host(), web.port(), config.localKey(), config.open(), joined, web.commandPort(), named);
+                pid,
+                config.host(),
+                web.port(),
+                config.localKey(),
+                config.open(),
+                joined,
+                web.commandPort(),
+                named,
+                config.edge().tls().flatMap(EdgeConfig.Tls::own).map(OwnCertificate::certificate));
     }
 
     private static void closeToOthers(Path data, StepPrinter steps) {
@@ -298,12 +311,12 @@ public final class RunningLake implements AutoCloseable {
         return cache.withSnapshotFile(config.data().resolve("cache").resolve("warm.snapshot"));
     }
 
-    private static WebConfig web(LakeConfig config, String key, SampleFile sample, String version) {
+    private static WebConfig web(LakeConfig config, EdgeConfig edge, String key, SampleFile sample, String version) {
         return new WebConfig(
                 config.host(),
                 config.port(),
                 config.open(),
-                config.edge(),
+                edge,
                 key,
                 uploads(config),
                 config.data().resolve("maps"),

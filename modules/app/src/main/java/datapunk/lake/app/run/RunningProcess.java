@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param joined whether it joined a running lake
  * @param commandPort plain HTTP on 127.0.0.1 for commands, if {@code port} speaks TLS; else 0
  * @param named its address for people, if the settings or the certificate name one
+ * @param ownCertificate the file of the certificate, if the lake has made it
  */
 public record RunningProcess(
         long pid,
@@ -40,7 +41,8 @@ public record RunningProcess(
         boolean open,
         boolean joined,
         int commandPort,
-        Optional<URI> named) {
+        Optional<URI> named,
+        Optional<Path> ownCertificate) {
     static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
     static final String FOLDER = "run";
     private static final String MAIN = "server.properties";
@@ -66,12 +68,14 @@ public record RunningProcess(
 
     /** Its address for people: one that other devices can open, if it listens to them. */
     public URI address() {
-        String name = switch (host) {
-            case "127.0.0.1" -> "localhost";
-            case "0.0.0.0", "::" -> NetworkAddress.ofThisMachine();
-            default -> host.indexOf(':') >= 0 ? "[" + host + "]" : host;
-        };
-        return named.orElseGet(() -> URI.create(scheme() + name + ":" + port));
+        return named.orElseGet(() -> URI.create(scheme() + NetworkAddress.ofListener(host) + ":" + port));
+    }
+
+    /** Its address without a browser's warning, if it has its own certificate and also listens on loopback. */
+    public Optional<URI> findLocalAddress() {
+        return ownCertificate
+                .filter(_ -> NetworkAddress.WILDCARDS.contains(host) && named.isEmpty())
+                .map(_ -> URI.create("http://localhost:" + port));
     }
 
     /** Whether other devices can reach it. */
@@ -89,8 +93,13 @@ public record RunningProcess(
         URI address = address();
         PhoneAddress.Reach reach = named.isPresent() ? PhoneAddress.Reach.CONFIGURED : PhoneAddress.Reach.NETWORK;
         boolean reachable = inNetwork() && !LOOPBACK.contains(address.getHost());
+        // Another port belongs to a proxy, which has a certificate of its own.
+        boolean isSelfSigned = ownCertificate.isPresent() && address.getPort() == port;
         return new PhoneAddress(
-                address, reachable ? reach : PhoneAddress.Reach.MACHINE, broker.filter(_ -> !LOOPBACK.contains(host)));
+                isSelfSigned ? URI.create("http://" + address.getRawAuthority()) : address,
+                address,
+                reachable ? reach : PhoneAddress.Reach.MACHINE,
+                broker.filter(_ -> !LOOPBACK.contains(host)));
     }
 
     private Path file(Path data) {
@@ -108,6 +117,7 @@ public record RunningProcess(
         properties.setProperty("key", key);
         properties.setProperty("commandPort", Integer.toString(commandPort));
         named.ifPresent(address -> properties.setProperty("url", address.toString()));
+        ownCertificate.ifPresent(path -> properties.setProperty("ownCertificate", path.toString()));
         properties.setProperty("open", Boolean.toString(open));
         try {
             Files.createDirectories(file.getParent());
@@ -194,7 +204,9 @@ public record RunningProcess(
                         Boolean.parseBoolean(properties.getProperty("open", "false")),
                         !note.endsWith(MAIN),
                         Integer.parseInt(properties.getProperty("commandPort", "0")),
-                        Optional.ofNullable(properties.getProperty("url")).map(URI::create)))
+                        Optional.ofNullable(properties.getProperty("url")).map(URI::create),
+                        Optional.ofNullable(properties.getProperty("ownCertificate"))
+                                .map(Path::of)))
                 : Optional.empty();
     }
 }

@@ -32,12 +32,14 @@ class NetworkAddressTest {
 
     @Test
     void aLakeForTheNetworkIsShownWithAnAddressThatAPhoneCanOpen() {
-        var process = new RunningProcess(1, "0.0.0.0", 8080, "key", false, false, 0, Optional.empty());
+        var process =
+                new RunningProcess(1, "0.0.0.0", 8080, "key", false, false, 0, Optional.empty(), Optional.empty());
         assertEquals(
                 "http://" + NetworkAddress.ofThisMachine() + ":8080",
                 process.address().toString());
         assertEquals("http://127.0.0.1:8080", process.url().toString(), "commands stay on the machine");
-        var local = new RunningProcess(1, "127.0.0.1", 8080, "key", false, false, 0, Optional.empty());
+        var local =
+                new RunningProcess(1, "127.0.0.1", 8080, "key", false, false, 0, Optional.empty(), Optional.empty());
         assertEquals("http://localhost:8080", local.address().toString());
     }
 }

@@ -50,6 +50,7 @@ final class Testbed implements AutoCloseable {
             settings:
               lake.originals.url: %s
               lake.mqtt.port: %s
+              lake.url: "http://localhost"
               lake.limit.key: "off"
               lake.limit.address: "off"
               lake.backup.keep: 0

@@ -96,7 +96,7 @@ public final class LocalMembers {
                         "invitation",
                         new JsonObject()
                                 .put("code", code)
-                                .put("url", lake.url() + "/#invitation=" + code)
+                                .put("url", lake.pages() + "/#invitation=" + code)
                                 .put("reach", RecordJson.toCode(lake.reach()))
                                 .put(
                                         "expires",

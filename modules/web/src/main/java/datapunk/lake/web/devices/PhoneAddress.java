@@ -6,10 +6,16 @@ import java.util.Optional;
 /**
  * Where a phone finds the lake.
  *
- * @param url without a slash at its end
+ * @param url for apps, without a slash at its end
+ * @param pages the same for browsers, which unlike apps can accept a certificate that the lake has made
  * @param broker the MQTT broker of the lake, if it is on
  */
-public record PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
+public record PhoneAddress(URI url, URI pages, Reach reach, Optional<Broker> broker) {
+    /** One address for apps and browsers. */
+    public PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
+        this(url, url, reach, broker);
+    }
+
     /** That of a lake which listens only to its own machine. */
     public static PhoneAddress onlyHere(int port) {
         return new PhoneAddress(URI.create("http://localhost:" + port), Reach.MACHINE, Optional.empty());
@@ -32,7 +38,7 @@ public record PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
     public String forShards() {
         return (reach == Reach.NETWORK && url.getScheme().equals("http")
                         ? onlyHere(url.getPort()).url()
-                        : url)
+                        : pages)
                 .toString();
     }
 }

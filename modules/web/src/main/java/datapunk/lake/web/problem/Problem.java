@@ -47,6 +47,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("local-key-needed", 403),
             Map.entry("owner-needed", 403),
             Map.entry("host-foreign", 403),
+            Map.entry("https-needed", 403),
             Map.entry("address-forbidden", 403),
             Map.entry("origin-foreign", 403),
             Map.entry("media-link-invalid", 403),

@@ -12,6 +12,7 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.PlainHttpGuard;
 import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.problem.LimitHeaders;
 import datapunk.lake.web.shards.KnownShards;
@@ -20,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds the device in whose name a request is kept. For one event loop. */
 public final class Senders {
@@ -54,12 +56,13 @@ public final class Senders {
     Future<Device> admit(RoutingContext ctx, String key, ReceiverPath path) {
         String address = Client.of(ctx).address();
         String account = ctx.request().getHeader(Authenticator.ACCOUNT_HEADER);
-        return limits.identify(address, key, () -> account == null ? find(key, path) : findFor(key, path, account))
-                .map(device -> {
-                    limits.take(address, device)
-                            .ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
-                    return device;
-                });
+        Supplier<Future<Device>> lookUp = PlainHttpGuard.isUnencrypted(ctx)
+                ? () -> findWriteOnly(key, path)
+                : () -> account == null ? find(key, path) : findFor(key, path, account);
+        return limits.identify(address, key, lookUp).map(device -> {
+            limits.take(address, device).ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
+            return device;
+        });
     }
 
     /** Records at which shard a device's request has arrived. Never fails. */
@@ -70,6 +73,18 @@ public final class Senders {
                 .map(peers::toStableName)
                 .orElseGet(peers::toStableName);
         return entries.record(device, new Device.Entry(shard, false));
+    }
+
+    /** Others can read such a request, so it takes no access token, and its reply tells of friends only if encrypted. */
+    private Future<Device> findWriteOnly(String key, ReceiverPath path) {
+        boolean mayBeToken = path.app() == App.API && !Envelope.isOfDevice(key);
+        return keys.find(key)
+                .map(device -> device.profile().settings().secret().isEmpty() ? device.withoutFriends() : device)
+                .recover(error -> mayBeToken && Authenticator.isUnknown(error)
+                        ? accounts.authenticate(key)
+                                .transform(token -> Future.failedFuture(
+                                        token.succeeded() ? PlainHttpGuard.HTTPS_NEEDED.exception() : error))
+                        : Future.failedFuture(error));
     }
 
     /** Only the push API takes the local key. */

@@ -128,7 +128,7 @@ public final class ShareRoutes {
     /** The token is in the fragment, which a browser sends to no server, so that no log has it. */
     private JsonObject describeNew(Share share, String token) {
         PhoneAddress lake = address.get();
-        String url = lake.url() + "/share#" + token;
+        String url = lake.pages() + "/share#" + token;
         return describe(share)
                 .put("url", url)
                 .put("token", token)

@@ -27,6 +27,12 @@ public record Device(Owner owner, String id, Optional<String> gateway, Profile p
      */
     public record Entry(String shard, boolean mqtt) {}
 
+    /** The same device, as one whose app is not told where others are. */
+    public Device withoutFriends() {
+        var alone = new Profile(profile.name(), profile.own(), profile.forwards(), false, profile.settings());
+        return new Device(owner, id, gateway, alone, entry);
+    }
+
     /** The feed of everything that it sends. */
     public Feed feed() {
         return Feed.live(id);
