@@ -172,7 +172,8 @@ export const accounts: typeof en = {
     errors: {
       'password-needed': 'Ein zweiter Faktor schützt dein Passwort. Lege zuerst ein Passwort fest.',
       'second-factor-malformed': 'Ein Code aus der App hat 6 Ziffern, ein Wiederherstellungscode 16 Buchstaben und Ziffern.',
-      'second-factor-wrong': 'Der Code ist falsch oder abgelaufen. Wenn das öfter passiert, prüfe die Uhrzeit deines Handys.',
+      'second-factor-wrong': 'Der Code ist falsch oder abgelaufen. Wenn Codes aus der App öfter scheitern, prüfe die Uhrzeit deines Handys.',
+      'recovery-code-used': 'Dieser Wiederherstellungscode wurde schon verwendet. Jeder gilt nur einmal, nimm also einen anderen.',
       'second-factor-used': 'Dieser Code wurde schon verwendet. Warte auf den nächsten.',
       'second-factor-key-missing': 'Diesem Server fehlt der Schlüssel für die Codes deiner App, etwa nach einer Wiederherstellung oder einem Umzug. Verwende einen Wiederherstellungscode oder bitte den Administrator, deinen zweiten Faktor zurückzusetzen.',
       'second-factor-on': 'Der zweite Faktor ist schon eingeschaltet. Lade die Seite neu.',

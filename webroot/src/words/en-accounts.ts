@@ -173,7 +173,8 @@ export const accounts = {
     errors: {
       'password-needed': 'A second factor protects your password. Set a password first.',
       'second-factor-malformed': 'A code from the app has 6 digits, and a recovery code has 16 letters and digits.',
-      'second-factor-wrong': 'The code is wrong or has expired. If this keeps happening, check the time on your phone.',
+      'second-factor-wrong': 'The code is wrong or has expired. If codes from the app keep failing, check the time on your phone.',
+      'recovery-code-used': 'This recovery code has already been used. Each works only once, so use another.',
       'second-factor-used': 'This code has already been used. Wait for the next one.',
       'second-factor-key-missing': 'This server lacks the key for your app’s codes, as after a restore or a move. Use a recovery code, or ask the administrator to reset your second factor.',
       'second-factor-on': 'The second factor is already on. Reload the page.',

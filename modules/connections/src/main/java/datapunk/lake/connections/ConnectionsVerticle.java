@@ -58,7 +58,7 @@ final class ConnectionsVerticle extends VerticleBase {
         bus.answer(LlmApi.DENY, asked -> runBlocking(() -> llm.deny(asked.owner())));
         bus.answer(LlmApi.AUTHORISE, asked -> runBlocking(() -> llm.authorise(asked.owner())));
         bus.answer(SecondFactorApi.STATUS, asked -> runBlocking(() -> factors.readStatus(asked.owner())));
-        bus.answer(SecondFactorApi.BEGIN, asked -> runBlocking(() -> factors.begin(asked.owner())));
+        bus.answer(SecondFactorApi.BEGIN, asked -> runBlocking(() -> factors.begin(asked)));
         bus.answer(
                 SecondFactorApi.ENABLE,
                 asked -> runBlocking(() -> factors.enable(asked))

@@ -174,7 +174,7 @@ class SecondFactorIT {
                         .toUpperCase(Locale.ROOT)
                         .replace('-', ' ')
                         .replace('O', '0');
-        assertEquals(Map.of("signed-in", 1L, "second-factor-wrong", 3L), race(ben, typed, 4));
+        assertEquals(Map.of("signed-in", 1L, "recovery-code-used", 3L), race(ben, typed, 4));
         assertEquals(9, readStatus(api, ben.member()).getInteger("recoveryCodesLeft"));
     }
 

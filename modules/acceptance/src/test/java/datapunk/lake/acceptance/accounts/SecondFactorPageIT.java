@@ -82,6 +82,8 @@ class SecondFactorPageIT extends BrowserTestCase {
             signIn(session, "owner");
             session.button("Set up a second factor").click();
             AuthenticatorApp app = scan(session, "owner");
+            session.page.reload();
+            session.button("Set up a second factor").click();
             confirm(session, CODE, app.readCode(5));
             session.awaitText("The code is wrong");
             session.checkPage("second-factor-setup");

@@ -18,7 +18,7 @@ public final class SecondFactorApi {
     public static final Call<FactorOwner, FactorStatus> STATUS = new Call<>("connections.factor.status", DEADLINE);
 
     /** Creates a secret, which counts only once it is confirmed; fault {@code second-factor-on}. */
-    public static final Call<FactorOwner, TotpSecret> BEGIN = new Call<>("connections.factor.begin", DEADLINE);
+    public static final Call<BeginFactor, TotpSecret> BEGIN = new Call<>("connections.factor.begin", DEADLINE);
 
     /** Confirms the secret with a code, and ends all other sessions; fault {@code second-factor-not-begun}. */
     public static final Call<EnableFactor, CheckedCode> ENABLE = new Call<>("connections.factor.enable", DEADLINE);
@@ -39,6 +39,9 @@ public final class SecondFactorApi {
 
     /** Names the account of a call. */
     public record FactorOwner(Owner owner) implements BusMessage {}
+
+    /** Begins a set-up. @param secretHash that of the session, or empty without one */
+    public record BeginFactor(Owner owner, String secretHash) implements BusMessage {}
 
     /**
      * The second factor of an account.
@@ -95,6 +98,8 @@ public final class SecondFactorApi {
         WRONG,
         /** The code is right, but it or a newer one was accepted before. */
         USED,
+        /** The recovery code was accepted before. */
+        RECOVERY_USED,
         /** The code was not checked, because there were too many wrong ones. */
         LIMITED,
         /** The code was not checked, because the secret cannot be decrypted. */

@@ -2,6 +2,7 @@ package datapunk.lake.connections.secondfactor;
 
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.connections.SecondFactorApi.BeginFactor;
 import datapunk.lake.bus.connections.SecondFactorApi.CheckCode;
 import datapunk.lake.bus.connections.SecondFactorApi.CheckedCode;
 import datapunk.lake.bus.connections.SecondFactorApi.EnableFactor;
@@ -46,16 +47,26 @@ public record SecondFactors(WriteConnections pool, SecretCipher cipher) {
         return run(sql -> readStatus(sql, owner));
     }
 
-    /** Creates a secret, and replaces any that was not confirmed. */
-    public TotpSecret begin(Owner owner) {
+    /** Returns the secret that this session was given before, or else replaces any that was not confirmed. */
+    public TotpSecret begin(BeginFactor request) {
+        Owner owner = request.owner();
+        return new TotpSecret(Base32.encode(run(sql -> {
+            Optional<byte[]> given = lock(sql, owner)
+                    .filter(factor -> !factor.isEnabled() && factor.isBegunBy(request.secretHash(), cipher))
+                    .flatMap(factor -> factor.decrypt(cipher));
+            return given.isPresent() ? given.get() : createSecret(sql, request);
+        })));
+    }
+
+    private byte[] createSecret(Statements sql, BeginFactor request) throws SQLException {
         byte[] secret = new byte[Totp.SECRET_BYTES];
         RANDOM.nextBytes(secret);
         var id = UUID.randomUUID();
-        String sealed = cipher.seal(id, new JsonArray().add(secret));
-        if (run(sql -> sql.update("begin", owner.shard(), id, sealed)) == 0) {
+        String sealed = cipher.seal(id, new JsonArray().add(secret).add(request.secretHash()));
+        if (sql.update("begin", request.owner().shard(), id, sealed) == 0) {
             throw ALREADY_ON.exception();
         }
-        return new TotpSecret(Base32.encode(secret));
+        return secret;
     }
 
     /** Turns a second factor on. Wrong codes are not limited here, because the caller was given the secret. */
@@ -91,7 +102,7 @@ public record SecondFactors(WriteConnections pool, SecretCipher cipher) {
             }
             Verdict verdict = useCode(sql, owner, factor, RecoveryCodes.normalise(request.code()));
             boolean isRight = verdict == Verdict.ACCEPTED || verdict == Verdict.RECOVERED;
-            if (verdict == Verdict.WRONG) {
+            if (verdict == Verdict.WRONG || verdict == Verdict.RECOVERY_USED) {
                 sql.update("failure_count", owner.shard());
             } else if (isRight && request.purpose() == Purpose.DISABLE) {
                 sql.update("remove", owner.shard());
@@ -125,7 +136,11 @@ public record SecondFactors(WriteConnections pool, SecretCipher cipher) {
     private Verdict useCode(Statements sql, Owner owner, StoredFactor factor, String code) throws SQLException {
         if (RecoveryCodes.isCode(code)) {
             String hash = RecoveryCodes.hash(factor.id(), code);
-            return sql.update("recovery_code_use", hash, owner.shard(), hash) == 1 ? Verdict.RECOVERED : Verdict.WRONG;
+            String used = StoredFactor.USED + hash;
+            if (sql.update("recovery_code_use", hash, used, owner.shard(), hash) == 1) {
+                return Verdict.RECOVERED;
+            }
+            return factor.recoveryHashes().contains(used) ? Verdict.RECOVERY_USED : Verdict.WRONG;
         }
         if (!Totp.isCode(code)) {
             return Verdict.MALFORMED;
@@ -159,7 +174,7 @@ public record SecondFactors(WriteConnections pool, SecretCipher cipher) {
         Optional<StoredFactor> factor = find(sql, owner).filter(StoredFactor::isEnabled);
         return new FactorStatus(
                 factor.flatMap(StoredFactor::enabled),
-                factor.map(found -> found.recoveryHashes().size()).orElse(0),
+                factor.map(StoredFactor::countRecoveryCodes).orElse(0),
                 factor.filter(found -> found.decrypt(cipher).isEmpty()).isPresent(),
                 sql.returnsRow("required"));
     }

@@ -28,6 +28,9 @@ record StoredFactor(
         int failures,
         Duration sinceFailure,
         Instant now) {
+    /** Precedes the hash of a recovery code that has been used. */
+    static final String USED = "used:";
+
     private static final int FREE_FAILURES = 5;
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
@@ -61,6 +64,19 @@ record StoredFactor(
     /** Returns the seconds until the next code is checked, which are not positive if it is checked now. */
     long countWaitSeconds() {
         return computePause(failures).minus(sinceFailure).toSeconds();
+    }
+
+    int countRecoveryCodes() {
+        return (int)
+                recoveryHashes.stream().filter(hash -> !hash.startsWith(USED)).count();
+    }
+
+    /** Whether the session with this hash has begun the set-up. No other may learn its secret. */
+    boolean isBegunBy(String secretHash, SecretCipher cipher) {
+        return !secretHash.isEmpty()
+                && cipher.open(id, sealedSecret)
+                        .filter(content -> content.contains(secretHash))
+                        .isPresent();
     }
 
     Optional<byte[]> decrypt(SecretCipher cipher) {

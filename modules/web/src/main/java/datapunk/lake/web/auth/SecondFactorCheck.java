@@ -29,7 +29,9 @@ public final class SecondFactorCheck {
             "A code from the authenticator app has 6 digits, and a recovery code has 16 letters and digits.");
     private static final Fault WRONG = Fault.user(
             "second-factor-wrong",
-            "The code is wrong or has expired. Check that the clocks of the phone and the server are right.");
+            "The code is wrong or has expired. If codes from the app keep failing, check the clocks of the phone and the server.");
+    private static final Fault RECOVERY_USED = Fault.user(
+            "recovery-code-used", "This recovery code has already been used. Each works only once, so use another.");
     private static final Fault USED =
             Fault.user("second-factor-used", "This code has already been used. Wait for the next one.");
 
@@ -51,6 +53,7 @@ public final class SecondFactorCheck {
             case MALFORMED -> throw MALFORMED.exception();
             case WRONG -> throw WRONG.exception();
             case USED -> throw USED.exception();
+            case RECOVERY_USED -> throw RECOVERY_USED.exception();
             case LIMITED -> {
                 ctx.response().putHeader(HttpHeaders.RETRY_AFTER, Long.toString(checked.waitSeconds()));
                 throw new Fault(
@@ -73,7 +76,7 @@ public final class SecondFactorCheck {
     private static void record(Bus bus, RoutingContext ctx, Owner account, Verdict verdict) {
         if (verdict == Verdict.RECOVERED) {
             Audit.record(bus, ctx, account, AuditAction.RECOVERY_CODE_USED, "");
-        } else if (verdict == Verdict.WRONG || verdict == Verdict.USED) {
+        } else if (verdict == Verdict.WRONG || verdict == Verdict.USED || verdict == Verdict.RECOVERY_USED) {
             Audit.recordFailure(bus, ctx, Optional.of(account), SignInMethod.SECOND_FACTOR);
         }
     }

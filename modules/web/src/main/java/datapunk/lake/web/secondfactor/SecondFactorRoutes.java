@@ -92,7 +92,10 @@ public record SecondFactorRoutes(Bus bus, PasswordConfirmation passwords, OpenAc
         return passwords
                 .readStatus(caller)
                 .map(status -> status.password().orElseThrow(NO_PASSWORD::exception))
-                .compose(_ -> bus.ask(SecondFactorApi.BEGIN, new FactorOwner(caller.owner())))
+                .compose(_ -> bus.ask(
+                        SecondFactorApi.BEGIN,
+                        new SecondFactorApi.BeginFactor(
+                                caller.owner(), caller.secretHash().orElse(""))))
                 .map(secret -> {
                     // A colon ends the issuer, also if it is escaped.
                     String name = caller.account().name().replace(':', ' ');
