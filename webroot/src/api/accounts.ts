@@ -29,4 +29,4 @@ export const deleteMember = ({ id, name }: Account): Promise<Response> => postJs
 export const setChecklistDismissed = (dismissed: boolean): Promise<ResponseOf<'/api/checklist', 'put'>> => putJson('/api/checklist', { dismissed })
 
 /** An empty name removes it. */
-export const setDisplayName = (displayName: string): Promise<ResponseOf<'/api/display-name', 'put'>> => putJson('/api/display-name', { displayName })
+export const setDisplayName = (displayName: string, seen: string): Promise<ResponseOf<'/api/display-name', 'put'>> => putJson('/api/display-name', { displayName, seen: { displayName: seen } })

@@ -4,6 +4,7 @@ import { trackRead } from './open-reads'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
 import { AccountStorage } from './account-storage'
+import { DraftStorage } from './draft-storage'
 import { translateTowns } from '../words/towns'
 import { w } from '../words'
 
@@ -23,6 +24,13 @@ export class ApiError extends Error {
   }
 }
 
+/** An edit was refused, because its target no longer has the values that the page has shown. */
+export class EditConflict extends ApiError {
+  constructor(readonly current: Record<string, unknown>) {
+    super(409, w.drafts.changedElsewhere, 'edit-conflict')
+  }
+}
+
 const unreachable = (): ApiError => new ApiError(0, w.noAnswer)
 
 /** What to show people about anything that was thrown. */
@@ -37,6 +45,8 @@ export const generations = new Generations(sessionStorage)
 export const secret = new SessionSecret(localStorage)
 
 export const accountStorage = new AccountStorage(localStorage)
+
+export const draftStorage = new DraftStorage(sessionStorage, localStorage, accountStorage.account)
 
 /** The headers of every request to the lake, also of those that the maps send themselves. */
 export const lakeHeaders = (): Record<string, string> => ({ ...generations.headers, ...secret.headers })
@@ -70,7 +80,8 @@ export function noteHeaders(answer: Response): Response {
 async function errorOf(answer: Response): Promise<ApiError> {
   const text = await answer.text().catch(() => '')
   try {
-    const body = JSON.parse(text) as { title?: string; detail?: string; code?: string; url?: string }
+    const body = JSON.parse(text) as { title?: string; detail?: string; code?: string; url?: string; current?: Record<string, unknown> }
+    if (body.current) return new EditConflict(body.current)
     const detail = body.code === 'account-moving' ? w.shards.account.moving : body.detail
     return new ApiError(answer.status, detail || body.title || w.answered(answer.status), body.code, body.url, Number(answer.headers.get('Retry-After')) || undefined)
   } catch {

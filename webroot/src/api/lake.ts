@@ -103,9 +103,12 @@ export async function place(id: string, signal?: AbortSignal): Promise<Schemas['
 /** The most visited places that nobody has named. */
 export const unnamed = async (): Promise<Place[]> => (await getJson<ResponseOf<'/api/unnamed'>>('/api/unnamed')).unnamed.map(inWords)
 
-/** Corrects the life of the person and returns the ids of the corrections, so that they can be taken back. */
-export const correct = async (corrections: Correction[]): Promise<string[]> =>
-  ((await (await postJson('/api/corrections', { corrections })).json()) as ResponseOf<'/api/corrections', 'post'>).ids
+/** Corrects the life of the person and returns the ids of the corrections, so that they can be taken back. With a `key`, the request can be repeated. */
+export async function correct(corrections: Correction[], key?: string): Promise<string[]> {
+  const headers = { 'content-type': 'application/json', ...(key && { 'idempotency-key': key }) }
+  const response = await send('/api/corrections', { method: 'POST', headers, body: JSON.stringify({ corrections }) })
+  return ((await response.json()) as ResponseOf<'/api/corrections', 'post'>).ids
+}
 
 export const takeBack = (id: string) => send(`/api/corrections/${id}`, { method: 'DELETE' })
 /** Takes back a correction and those that were saved together with it. */

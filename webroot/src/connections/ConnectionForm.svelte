@@ -2,6 +2,8 @@
   import { untrack } from 'svelte'
   import { type Connection, type ConnectionSettings, type Folder, needsSecret, type Preset, saveConnection, testConnection } from '../api/connections'
   import { ApiError, errorText } from '../api/http'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft, hasCredentials } from '../state/form-draft.svelte'
   import { w } from '../words'
   import DeviceSignIn from './DeviceSignIn.svelte'
   import SyncProblem from './SyncProblem.svelte'
@@ -11,21 +13,31 @@
   const s = w.connections
   const old = untrack(() => connection)
   const keepsSecret = !!old && !needsSecret(old)
-  const form = $state({
-    kind: old?.kind ?? 'imap',
-    name: old?.name ?? '',
-    address: old && old.kind !== 'ics' ? old.address : '',
-    user: old?.user ?? '',
-    password: '',
-    allowUnencrypted: old?.allowUnencrypted ?? false,
-    certificate: old?.certificate ?? '',
-    since: old?.since ?? '',
+  /** The address of a calendar feed is a secret, which the lake does not return. */
+  const readFields = (stored?: Connection) => ({
+    kind: stored?.kind ?? 'imap',
+    name: stored?.name ?? '',
+    address: stored && stored.kind !== 'ics' ? stored.address : '',
+    user: stored?.user ?? '',
+    allowUnencrypted: stored?.allowUnencrypted ?? false,
+    certificate: stored?.certificate ?? '',
+    since: stored?.since ?? '',
+    /** Undefined while the default folders are synced, which includes those created later. */
+    folders: stored?.folders.length ? stored.folders : undefined,
+    usesOauth: !!stored?.oauth,
+    clientId: stored?.oauth?.clientId ?? '',
+    tenant: stored?.oauth?.tenant ?? '',
   })
-  const client = $state({ clientId: old?.oauth?.clientId ?? '', tenant: old?.oauth?.tenant ?? '' })
-  let usesOauth = $state(!!old?.oauth)
+  type Fields = ReturnType<typeof readFields>
+  const draft: FormDraft<Fields> = new FormDraft(`connection:${old?.id ?? ''}`, () => readFields(old), {
+    isSecret: (field, value) => field === 'address' && (form.kind === 'ics' || hasCredentials(value)),
+    read: (current) => readFields(current as Connection),
+  })
+  const form = draft.values
+  const { usesOauth, folders: chosen } = $derived(form)
+  const client = $derived({ clientId: form.clientId, tenant: form.tenant })
+  let password = $state('')
   let signIn: DeviceSignIn
-  /** Undefined while the default folders are synced, which includes those created later. */
-  let chosen = $state.raw(old?.folders.length ? old.folders : undefined)
   let found = $state.raw<Folder[]>()
   let problem = $state.raw<{ code: string | undefined; detail: string }>()
   /** The switch is folded away until an error asks for it, and stays in view while it is on. */
@@ -40,7 +52,9 @@
   const checked = $derived(chosen ?? found?.filter((f) => f.byDefault).map((f) => f.id) ?? [])
   /** A chosen folder that the server no longer has is listed too, so that it can be deselected. */
   const folders = $derived([...(found ?? []), ...checked.filter((id) => !found?.some((f) => f.id === id)).map((id) => ({ id, name: id }))])
-  const settings = $derived({ ...form, since: (form.kind === 'imap' && form.since) || null, folders: chosen ?? [], oauth: usesOauth ? { ...client } : null, password: usesOauth ? '' : form.password })
+  const toSettings = ({ usesOauth, clientId, tenant, ...fields }: Fields) =>
+    ({ ...fields, since: (fields.kind === 'imap' && fields.since) || null, folders: fields.folders ?? [], oauth: usesOauth ? { clientId, tenant } : null })
+  const settings = $derived({ ...toSettings(form), password: usesOauth ? '' : password })
   /** A sign-in holds only for this server and this registration. The stored one also holds only for its user. */
   const route = $derived(JSON.stringify([form.address, form.certificate, form.allowUnencrypted, usesOauth, client]))
   let signedIn = $state.raw(untrack(() => (keepsSecret && usesOauth ? { route, ticket: '' } : undefined)))
@@ -49,8 +63,8 @@
 
   function chooseServer(address: string) {
     form.address = address
-    usesOauth = !!preset?.needsOauth
-    found = chosen = problem = undefined
+    form.usesOauth = !!preset?.needsOauth
+    found = form.folders = problem = undefined
   }
 
   async function signInAndRun(work: (settings: ConnectionSettings) => Promise<unknown>) {
@@ -61,32 +75,47 @@
     await work({ ...given.settings, ticket: given.ticket })
   }
 
+  function showProblem(e: unknown) {
+    problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }
+    if (problem.code === 'sign-in-expired') signedIn = undefined
+    offersUnencrypted ||= problem.code === 'tls-required'
+    showsMore ||= problem.code === 'tls-failed'
+  }
+
   async function run(work: (settings: ConnectionSettings) => Promise<unknown>) {
     if (busy || !element.reportValidity()) return
     ;[busy, problem] = [true, undefined]
-    await signInAndRun(work).catch((e: unknown) => {
-      problem = { code: e instanceof ApiError ? e.code : undefined, detail: errorText(e) }
-      if (problem.code === 'sign-in-expired') signedIn = undefined
-      offersUnencrypted ||= problem.code === 'tls-required'
-      showsMore ||= problem.code === 'tls-failed'
-    })
+    await signInAndRun(work).catch(showProblem)
     busy = false
   }
 
   const test = () => run(async (given) => (found = await testConnection({ ...given, folders: [] }, old?.id)))
 
+  async function save({ ticket = '' }: ConnectionSettings) {
+    const listSeen = () => Object.fromEntries(Object.entries(toSettings(draft.seen)).filter(([field]) => field !== 'address' || !isIcs))
+    const explain = (refusal: ApiError) => (showProblem(refusal), '')
+    if (await draft.save(() => saveConnection({ ...settings, ticket, seen: listSeen() }, old?.id), explain)) onclose()
+  }
+
   function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    void run((given) => saveConnection(given, old?.id).then(onclose))
+    void run(save)
   }
+
+  function cancel() {
+    draft.discard()
+    onclose()
+  }
+
+  const describe = ({ name, address, user, since, folders = [] }: Fields) => [name, address, user, since, ...folders].filter(Boolean).join(' · ')
 </script>
 
 {#snippet credentials()}
   <label>{s.user}<input class="input" bind:value={form.user} required={!isIcs} autocapitalize="off" /></label>
   {#if usesOauth}
-    <label>{s.clientId}<input class="input" bind:value={client.clientId} required autocapitalize="off" /></label>
+    <label>{s.clientId}<input class="input" bind:value={form.clientId} required autocapitalize="off" /></label>
   {:else}
-    <label>{s.password}<input class="input" type="password" bind:value={form.password} required={!isIcs && !keepsSecret} placeholder={keepsSecret ? s.unchanged : ''} autocomplete="new-password" /></label>
+    <label>{s.password}<input class="input" type="password" bind:value={password} required={!isIcs && !keepsSecret} placeholder={keepsSecret ? s.unchanged : ''} autocomplete="new-password" /></label>
   {/if}
 {/snippet}
 
@@ -96,7 +125,7 @@
 
 <form bind:this={element} {onsubmit} autocomplete="off" spellcheck="false" data-testid="connection-form">
   {#if !old}
-    <label>{s.kind}<select class="input" bind:value={form.kind} onchange={() => { chooseServer(''); form.user = form.password = '' }}>{#each Object.entries(s.kinds) as [kind, name] (kind)}<option value={kind}>{name}</option>{/each}</select></label>
+    <label>{s.kind}<select class="input" bind:value={form.kind} onchange={() => { chooseServer(''); form.user = password = '' }}>{#each Object.entries(s.kinds) as [kind, name] (kind)}<option value={kind}>{name}</option>{/each}</select></label>
     {#if providers.length}
       <label>{s.provider}<select class="input" value={preset?.address ?? ''} onchange={(e) => chooseServer(e.currentTarget.value)}><option value="">{s.otherProvider}</option>{#each providers as p (p.id)}<option value={p.address}>{p.name}</option>{/each}</select></label>
     {/if}
@@ -118,17 +147,17 @@
   <details bind:open={showsMore}>
     <summary class="link">{s.more}</summary>
     {#if isIcs}{@render credentials()}{/if}
-    {#if form.kind === 'imap'}<label class="check"><input type="checkbox" bind:checked={usesOauth} />{s.useOauth}</label>{/if}
-    {#if usesOauth}<label>{s.tenant}<input class="input" bind:value={client.tenant} placeholder="common" autocapitalize="off" /></label>{/if}
+    {#if form.kind === 'imap'}<label class="check"><input type="checkbox" bind:checked={form.usesOauth} />{s.useOauth}</label>{/if}
+    {#if usesOauth}<label>{s.tenant}<input class="input" bind:value={form.tenant} placeholder="common" autocapitalize="off" /></label>{/if}
     <label>{s.certificate}<textarea class="input" rows="3" bind:value={form.certificate}></textarea></label>
     {#if !offersUnencrypted}{@render unencrypted()}{/if}
   </details>
   {#if !isIcs && (found || chosen)}
     <fieldset>
       <legend><b>{s.folders}</b></legend>
-      <label class="check"><input type="checkbox" checked={!chosen} onchange={() => (chosen = chosen ? undefined : checked)} />{s.defaultFolders}</label>
+      <label class="check"><input type="checkbox" checked={!chosen} onchange={() => (form.folders = chosen ? undefined : checked)} />{s.defaultFolders}</label>
       {#each folders as { id, name } (id)}
-        <label class="check"><input type="checkbox" checked={checked.includes(id)} onchange={(e) => (chosen = e.currentTarget.checked ? [...checked, id] : checked.filter((other) => other !== id))} />{name}</label>
+        <label class="check"><input type="checkbox" checked={checked.includes(id)} onchange={(e) => (form.folders = e.currentTarget.checked ? [...checked, id] : checked.filter((other) => other !== id))} />{name}</label>
       {/each}
     </fieldset>
   {/if}
@@ -137,10 +166,11 @@
     {#if busy}{needsSignIn ? s.awaitingSignIn : s.contacting}{:else if problem}<SyncProblem {...problem} />{:else if chosen?.length === 0}{s.noFolder}{:else if found}{s.works}{/if}
   </div>
   {#if offersUnencrypted}{@render unencrypted()}{/if}
+  <SaveStatus {draft} {describe} />
   <p class="actions">
     <button class="button primary" disabled={chosen?.length === 0}>{needsSignIn ? s.signIn : old ? s.save : s.connect}</button>
     <button class="button" type="button" onclick={test}>{isIcs ? s.test : s.testAndChoose}</button>
-    <button class="button plain" type="button" onclick={onclose}>{w.cancel}</button>
+    <button class="button plain" type="button" onclick={cancel}>{w.cancel}</button>
   </p>
 </form>
 

@@ -10,8 +10,10 @@
   import Search from '@lucide/svelte/icons/search'
   import Trash from '@lucide/svelte/icons/trash'
   import Undo2 from '@lucide/svelte/icons/undo-2'
-  import { untrack } from 'svelte'
+  import { type Chosen, coordinates } from '../edit/PlaceField.svelte'
   import NameSuggestions from '../places/NameSuggestions.svelte'
+  import { createNameDraft, describeName, type PlaceName, saveName } from '../places/place-name'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import { corrections, type MadeCorrection } from '../api/settings'
   import { listSimilarMoves, type SimilarMoves as Similar } from '../api/similar-moves'
   import type { Correction, Move } from '../api/types'
@@ -20,7 +22,8 @@
   import { matches } from '../logic/search'
   import { sourceName } from '../logic/sources'
   import { MODE_CHOICES, type Part } from '../logic/story'
-  import { correct, takeBack } from '../state/corrections.svelte'
+  import { saveCorrections, takeBack } from '../state/corrections.svelte'
+  import { FormDraft, type Values } from '../state/form-draft.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'
@@ -49,11 +52,8 @@
   const HOUR = 3_600_000
 
   let form = $state<Form>('menu')
-  let name = $state('')
   let filter = $state('')
-  let mode = $state.raw<Required<Pick<Move, 'mode' | 'mode_detail'>>>({ mode: 'walk', mode_detail: '' })
-  let times = $state<number[]>([])
-  let busy = $state(false)
+  let isUndoing = $state(false)
 
   $effect(() => void places.load())
   $effect(() => {
@@ -70,6 +70,29 @@
   const at = $derived(instant(part.from + (part.to - part.from) / 2))
   /** A row can be several moves, and all of them get the mode. A recent one may still be growing. */
   const within = $derived(whole.to < Date.now() - HOUR / 4 ? { start: instant(whole.from), end: instant(whole.to) } : undefined)
+  const placeId = $derived(stay?.place.id ?? '')
+  const naming = $derived(createNameDraft(placeId, () => ({ name: stay?.place.name ?? '', category: known?.category ?? '' })))
+  const draftName = $derived(`entry:${whole.from}:${form}`)
+  const draft = $derived(new FormDraft(draftName, readSaved, { read: readConflict }))
+  const { times, mode, target } = $derived(draft.values)
+  const busy = $derived(isUndoing || draft.isSaving || naming.isSaving)
+
+  type Mode = Required<Pick<Move, 'mode' | 'mode_detail'>>
+  type Fields = { times: number[]; mode: Mode; target: Chosen }
+  function readSaved(): Fields {
+    const { mode = 'walk', mode_detail = '' } = part.kind === 'move' ? part.move : {}
+    const times = form === 'split' ? [whole.from + (whole.to - whole.from) / 2] : [whole.from, whole.to]
+    return { times, mode: { mode, mode_detail }, target: { at: [stay?.lon ?? 0, stay?.lat ?? 0], name: title } }
+  }
+
+  function readConflict(current: Values): Partial<Fields> {
+    if (form === 'times') return { times: [current['start'], current['end']].map((time) => Date.parse(String(time))) }
+    if (form === 'mode') return { mode: current as Mode }
+    const position = coordinates([Number(current['lon']), Number(current['lat'])])
+    return { target: { ...position, name: places.all?.find((p) => distance([p.lon, p.lat], position.at) < SAME_PLACE)?.name ?? position.name } }
+  }
+
+  const describe = (values: Fields) => (form === 'times' ? values.times.map((time) => clock(time, part.zone)).join(' – ') : form === 'mode' ? modeName(values.mode) : values.target.name)
   const wrongTimes = $derived.by(() => {
     const [start = NaN, end = NaN] = times
     return form === 'times' && !(start < end) ? w.fix.timesWrong : form === 'split' && !(whole.from < start && start < whole.to) ? w.fix.cutWrong : ''
@@ -98,41 +121,54 @@
   async function back() {
     const [latest] = said
     if (!latest) return
-    busy = true
+    isUndoing = true
     await takeBack(latest.id, latest.correction)
     onclose()
   }
 
-  function open(f: Form) {
-    untrack(() => {
-      name = stay?.place.name ?? ''
-      if (part.kind === 'move') mode = { mode: part.move.mode, mode_detail: part.move.mode_detail ?? '' }
-      times = f === 'split' ? [whole.from + (whole.to - whole.from) / 2] : [whole.from, whole.to]
-    })
-    form = f
+  async function send(correction: () => Correction, said: string) {
+    if (await saveCorrections(draft, () => [correction()], said)) onclose()
   }
 
-  async function send(correction: Correction, said: string) {
-    busy = true
-    if (await correct([correction], said)) onclose()
-    busy = false
+  async function rename(chosen?: PlaceName) {
+    Object.assign(naming.values, chosen)
+    if (stay && naming.values.name.trim() && (await saveName(naming, stay))) onclose()
   }
 
-  let similar = $state.raw<Similar>()
+  let similar = $state.raw<{ found: Similar; mode: Mode }>()
   /** Similar moves are listed first, while this one still has their mode. */
   async function setMode() {
-    busy = true
-    const correction: Correction = { kind: 'set-mode', at, ...mode, within }
-    const chosen = modeName(mode)
-    similar = chosen === title ? undefined : await listSimilarMoves(instant(whole.from), instant(whole.to)).catch((e: unknown) => void lake.report(e))
-    if (await correct([correction], w.fix.moded(chosen))) {
-      if (similar?.total) form = 'similar'
-      else onclose()
-    }
-    busy = false
+    const [edited, chosen] = [draft, modeName(mode)]
+    const found = chosen === title ? undefined : await listSimilarMoves(instant(whole.from), instant(whole.to)).catch(() => undefined)
+    similar = found && { found, mode }
+    if (!(await saveCorrections(edited, () => [{ kind: 'set-mode', at, ...edited.values.mode, within, seen: edited.seen.mode }], w.fix.moded(chosen)))) return
+    if (found?.total) form = 'similar'
+    else onclose()
   }
 
-  const moveTo = (to: LonLat, called: string) => send({ kind: 'move-stay', at, lon: to[0], lat: to[1] }, w.fix.moved(called))
+  function moveTo(to: Chosen) {
+    draft.values.target = to
+    void send(() => ({ kind: 'move-stay', at, lon: to.at[0], lat: to.at[1], seen: { lon: draft.seen.target.at[0], lat: draft.seen.target.at[1] } }), w.fix.moved(to.name))
+  }
+
+  /** The lake writes times without zero milliseconds. */
+  const formatSeen = (time = 0) => instant(time).replace('.000', '')
+
+  function onsubmit(e: SubmitEvent) {
+    e.preventDefault()
+    const [start = 0, end = 0] = times
+    if (form === 'place') moveTo(e.submitter && picked ? { at: picked, name: w.fix.newPlace } : target)
+    else if (form === 'mode') void setMode()
+    else if (form === 'times') void send(() => ({ kind: 'retime-stay', at, start: instant(start), end: instant(end), seen: { start: formatSeen(draft.seen.times[0]), end: formatSeen(draft.seen.times[1]) } }), w.fix.timed(title))
+    else if (form === 'split') void send(() => ({ kind: 'split-stay', at: instant(start) }), w.fix.wasSplit(title))
+    else if (form === 'hide') void send(() => ({ kind: 'hide-stay', at }), w.fix.hidden(title))
+    else if (next) void send(() => ({ kind: 'merge-stays', first: at, last: instant(next.from + (next.to - next.from) / 2) }), w.fix.merged(title))
+  }
+
+  function cancel() {
+    ;(form === 'rename' ? naming : draft).discard()
+    onclose()
+  }
 
   const menu = $derived(
     part.kind === 'stay'
@@ -164,8 +200,11 @@
   const first = (el: HTMLElement) => el.querySelector<HTMLElement>('input, button')?.focus({ preventScroll: true })
 </script>
 
-{#snippet buttons(text: string, run: () => void)}
-  <div class="actions"><button type="button" class="button primary" disabled={busy || !!wrongTimes} onclick={run} data-testid="do">{text}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
+{#snippet buttons(text: string | undefined)}
+  <form {onsubmit}>
+    <SaveStatus {draft} {describe} />
+    {#if text}<div class="actions"><button class="button primary" aria-busy={busy} disabled={!!wrongTimes} data-testid="do">{text}</button><button type="button" class="button plain" onclick={cancel}>{w.cancel}</button></div>{/if}
+  </form>
 {/snippet}
 
 <div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} data-testid="actions">
@@ -178,50 +217,51 @@
           {#each menu as item, i (i)}
             {#if item}
               {const Icon = $derived(item.icon)}
-              <button role="menuitem" class={{ bad: item.isBad }} onclick={() => open(item.form as Form)}><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{item.text}</span></button>
+              <button role="menuitem" class={{ bad: item.isBad }} onclick={() => (form = item.form as Form)}><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{item.text}</span></button>
             {:else}<hr />{/if}
           {/each}
         </div>
       {:else if form === 'rename' && stay}
         <h2>{w.fix.rename}</h2>
-        <form onsubmit={(e) => { e.preventDefault(); if (name.trim()) void send({ kind: 'name-place', lon: stay.lon, lat: stay.lat, name: name.trim(), category: known?.category ?? '' }, w.place.renamed(name.trim())) }}>
-          <input class="name" bind:value={name} maxlength="200" aria-label={w.places.nameLabel} />
+        <form onsubmit={(e) => { e.preventDefault(); void rename() }}>
+          <input class="name" bind:value={naming.values.name} maxlength="200" aria-label={w.places.nameLabel} />
           <p class="dim">{w.fix.allVisits(known?.visits ?? 1)}</p>
-          <div class="actions"><button class="button primary" disabled={busy || !name.trim()} data-testid="do">{w.save}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
+          <SaveStatus draft={naming} describe={describeName} />
+          <div class="actions"><button class="button primary" aria-busy={busy} disabled={!naming.values.name.trim()} data-testid="do">{w.save}</button><button type="button" class="button plain" onclick={cancel}>{w.cancel}</button></div>
         </form>
-        <NameSuggestions place={{ id: stay.place.id, lon: stay.lon, lat: stay.lat }} onsaved={onclose} />
+        <NameSuggestions place={stay.place} onchoose={rename} />
       {:else if form === 'place' && stay}
         <h2>{w.fix.where}</h2>
         <p class="dim">{w.fix.whereText}</p>
         <label class="field"><Search size={18} strokeWidth={1.75} aria-hidden="true" /><input bind:value={filter} placeholder={w.places.filter} aria-label={w.places.filter} /></label>
         <div class="menu near">
           {#each near as n (n.place.id)}
-            <button disabled={busy} onclick={() => moveTo([n.place.lon, n.place.lat], n.place.name)}><span>{n.place.name} <span class="dim">{w.places.visits(n.place.visits)}</span></span><span class="dim num">{distanceText(n.metres)}</span></button>
+            <button disabled={busy} onclick={() => moveTo({ at: [n.place.lon, n.place.lat], name: n.place.name })}><span>{n.place.name} <span class="dim">{w.places.visits(n.place.visits)}</span></span><span class="dim num">{distanceText(n.metres)}</span></button>
           {/each}
         </div>
-        {#if picked}{@render buttons(w.fix.here, () => void moveTo(picked, w.fix.newPlace))}{/if}
+        {@render buttons(picked && w.fix.here)}
       {:else if form === 'times'}
         <h2>{w.fix.times}</h2>
-        <TimeHandles from={whole.from - room} to={whole.to + room} zone={part.zone} bind:values={times} labels={[w.fix.begins, w.fix.ends]} hue={stay?.hue ?? 0} names={[title]} />
+        <TimeHandles from={whole.from - room} to={whole.to + room} zone={part.zone} bind:values={draft.values.times} labels={[w.fix.begins, w.fix.ends]} hue={stay?.hue ?? 0} names={[title]} />
         <p class="wrong" role="alert">{wrongTimes}</p>
         <p class="dim">{w.fix.timesText}</p>
-        {@render buttons(w.save, () => void send({ kind: 'retime-stay', at, start: instant(times[0] ?? 0), end: instant(times[1] ?? 0) }, w.fix.timed(title)))}
+        {@render buttons(w.save)}
       {:else if form === 'split'}
         <h2>{w.fix.split}</h2>
-        <TimeHandles from={whole.from} to={whole.to} zone={part.zone} bind:values={times} labels={[w.fix.cut]} hue={stay?.hue ?? 0} names={[title, title]} />
+        <TimeHandles from={whole.from} to={whole.to} zone={part.zone} bind:values={draft.values.times} labels={[w.fix.cut]} hue={stay?.hue ?? 0} names={[title, title]} />
         <p class="wrong" role="alert">{wrongTimes}</p>
         <p class="dim">{w.fix.splitText}</p>
-        {@render buttons(w.fix.doSplit, () => void send({ kind: 'split-stay', at: instant(times[0] ?? 0) }, w.fix.wasSplit(title)))}
+        {@render buttons(w.fix.doSplit)}
       {:else if form === 'merge' && next?.kind === 'stay'}
         <h2>{w.fix.merge}</h2>
         <p class="dim">{w.fix.mergeText(title, next.stay.place.name, clock(part.from, part.zone), clock(next.to, next.zone))}</p>
-        {@render buttons(w.fix.doMerge, () => void send({ kind: 'merge-stays', first: at, last: instant(next.from + (next.to - next.from) / 2) }, w.fix.merged(title)))}
+        {@render buttons(w.fix.doMerge)}
       {:else if form === 'mode'}
         <h2>{w.fix.mode}</h2>
-        <div class="modes">{#each MODE_CHOICES as m (m)}<button type="button" class="chip" disabled={busy} aria-pressed={modeName(mode) === modeName(m)} onclick={() => (mode = m)}>{modeName(m)}</button>{/each}</div>
-        {@render buttons(w.save, () => void setMode())}
+        <div class="modes">{#each MODE_CHOICES as m (m)}<button type="button" class="chip" disabled={busy} aria-pressed={modeName(mode) === modeName(m)} onclick={() => (draft.values.mode = m)}>{modeName(m)}</button>{/each}</div>
+        {@render buttons(w.save)}
       {:else if form === 'similar' && similar}
-        <SimilarMoves {similar} before={title} {mode} {onclose} />
+        <SimilarMoves similar={similar.found} before={title} mode={similar.mode} {onclose} />
       {:else if form === 'why'}
         {const told = $derived(part.kind === 'stay' ? part.stay : part.move)}
         <h2>{w.fix.why}</h2>
@@ -237,7 +277,7 @@
       {:else if form === 'hide'}
         <h2>{w.fix.hide}</h2>
         <p class="dim">{w.fix.hideText}</p>
-        {@render buttons(w.fix.doHide, () => void send({ kind: 'hide-stay', at }, w.fix.hidden(title)))}
+        {@render buttons(w.fix.doHide)}
       {:else if form === 'delete'}
         <DeleteForm from={part.from} to={part.to} zone={part.zone} {title} {onclose} />
       {/if}

@@ -1,21 +1,25 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import * as api from '../api/devices'
   import { ApiError, errorText } from '../api/http'
   import { reasonOf } from '../logic/live'
   import { choicesOf, fieldName, recordText } from '../logic/mapping'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import Trouble from './Trouble.svelte'
 
   /** Explains the messages of a webhook by an example: the lake guesses the fields, and shows what it would read. */
-  let { saved, onsave }: { saved: api.Mapping; onsave: (mapping: api.Mapping) => Promise<boolean> } = $props()
+  let { id, saved, onsave }: { id: string; saved: api.Mapping; onsave: (mapping: api.Mapping, seen: api.Mapping) => Promise<unknown> } = $props()
   const s = w.live.mapping
   const TYPING_PAUSE = 200
   const FEW = 4
   const WITHOUT: Record<string, string> = { time: s.onArrival, records: s.single }
-  let example = $state('')
-  /** Undefined as long as the guess of the lake holds. */
-  let chosen = $state.raw<api.Mapping | undefined>()
+  /** `chosen` is undefined as long as the guess of the lake holds. A real message can contain a key, so it is not stored. */
+  const draft = new FormDraft(`device-mapping:${untrack(() => id)}`, () => ({ example: '', chosen: undefined as api.Mapping | undefined, mapping: saved }), { context: ['mapping'], isSecret: (field) => field === 'example' })
+  const form = draft.values
+  const { example, chosen } = $derived(form)
   let asked = $state(['lat', 'lon', 'time'])
   let preview = $state.raw<api.Preview | undefined>()
   let wrong = $state('')
@@ -38,23 +42,22 @@
 
   function choose(field: string, pointer: string) {
     asked.push(field)
-    chosen = Object.fromEntries(Object.entries({ ...mapping, [field]: pointer }).filter(([, to]) => to))
+    form.chosen = Object.fromEntries(Object.entries({ ...mapping, [field]: pointer }).filter(([, to]) => to))
   }
 
   async function save(e: SubmitEvent) {
     e.preventDefault()
-    if (!(await onsave(mapping))) return
-    toasts.info(s.saved)
-    example = ''
-    chosen = preview = undefined
+    if (await draft.save(() => onsave(mapping, form.mapping))) toasts.info(s.saved)
   }
+
+  const describe = (values: typeof form, isSaved: boolean) => Object.entries(isSaved ? values.mapping : mapping).map(([field, pointer]) => `${fieldName(field)}: ${pointer}`).join('\n')
 </script>
 
 <form onsubmit={save} data-testid="mapping">
   {#if !preview && Object.keys(saved).length}
     <ul class="fields">{#each Object.entries(saved) as [field, pointer] (field)}<li>{fieldName(field)} <span class="dim">{pointer}</span></li>{/each}</ul>
   {/if}
-  <label>{s.example}<textarea class="input" rows="4" spellcheck="false" bind:value={example} aria-invalid={!!wrong}></textarea></label>
+  <label>{s.example}<textarea class="input" rows="4" spellcheck="false" bind:value={form.example} aria-invalid={!!wrong}></textarea></label>
   <p class="wrong" role="alert">{wrong}</p>
   {#if preview}
     <div class="fields">
@@ -79,6 +82,7 @@
     </div>
     <p><button class="button primary" disabled={!preview.records.length}>{s.save}</button></p>
   {/if}
+  <SaveStatus {draft} {describe} />
 </form>
 
 <style>

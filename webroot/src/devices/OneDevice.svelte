@@ -37,6 +37,11 @@
   /** Whether it succeeded. */
   const run = (work: () => Promise<unknown>): Promise<boolean> => devices.after(work).then(() => true, (e: unknown) => (lake.report(e), false))
 
+  function save(what: api.Change) {
+    const { id } = d
+    return devices.after(() => api.change(id, what))
+  }
+
   function change(what: api.Change) {
     const { id } = d
     return run(() => api.change(id, what))
@@ -65,7 +70,7 @@
 <div class="columns">
   <div class="sections">
     <Section title={s.device}>
-      <TextSetting name={s.name} text={d.name} value={d.name} action={s.rename} most={60} onsave={(name) => change({ name })} />
+      <TextSetting name={s.name} draftName="device-name:{d.id}" text={d.name} value={d.name} action={s.rename} most={60} onsave={(name, seen) => save({ name, seen: { name: seen } })} />
       {#if subject !== 'music'}
         <div class="line">
           <span>{s.whose} <span class="dim">{d.own ? s.yourLife : s.notYourLife}</span></span>
@@ -82,13 +87,13 @@
             <Choice label={s.speed} options={[['', s.usualUnit], ...UNITS]} value={d.speedUnit ?? ''} onchoose={(unit) => change({ speedUnit: unit || null })} />
           </div>
           {#if d.encrypted || d.app === 'owntracks' || (d.counts.rejected && d.app !== 'webhook')}
-            <TextSetting name={s.secret} text={d.encrypted ? s.secretSet : s.secretNone} action={d.encrypted ? s.change : s.enter} most={64} isSecret
-              onsave={(secret) => change({ secret })} onremove={d.encrypted ? () => change({ secret: null }) : undefined} />
+            <TextSetting name={s.secret} draftName="device-secret:{d.id}" text={d.encrypted ? s.secretSet : s.secretNone} action={d.encrypted ? s.change : s.enter} most={64} isSecret
+              onsave={(secret) => save({ secret })} onremove={d.encrypted ? () => change({ secret: null }) : undefined} />
           {/if}
           {@render flag('forwards')}
         </Section>
       {/if}
-      {#if d.app === 'webhook'}<Section title={s.mapping.title}><MappingForm saved={d.mapping} onsave={(mapping) => change({ mapping })} /></Section>{/if}
+      {#if d.app === 'webhook'}<Section title={s.mapping.title}>{#key d.id}<MappingForm id={d.id} saved={d.mapping} onsave={(mapping, seen) => save({ mapping, seen: { mapping: seen } })} />{/key}</Section>{/if}
       <Section title={s.key}>
         <div class="line wraps">
           <span>{s.keyStates[d.keyState]} <span class="dim">{d.keyState !== 'valid' ? '' : d.expires ? s.keyEnds(when(d.expires, devices.now)) : s.keyText}</span></span>

@@ -12,7 +12,7 @@
     if (isSaving) return
     isSaving = true
     onapply()
-    await correct([{ kind: 'date-document', document: id, date }], w.documents.edit.done)
+    await correct([{ kind: 'date-document', document: id, date, seen: { date: '' } }], w.documents.edit.done)
     isSaving = false
   }
 </script>

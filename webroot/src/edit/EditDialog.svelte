@@ -1,48 +1,64 @@
-<script lang="ts">
+<script lang="ts" generics="T extends Values">
   import type { Snippet } from 'svelte'
+  import type { ApiError } from '../api/http'
   import type { Correction } from '../api/types'
-  import { correct } from '../state/corrections.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { saveCorrections } from '../state/corrections.svelte'
+  import type { FormDraft, Values } from '../state/form-draft.svelte'
+  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
 
   interface Props {
     title: string
     hint: string
+    draft: FormDraft<T>
     /** What is saved; empty while the form is incomplete. */
     corrections: Correction[]
     /** The message after saving. */
     done: string
+    /** Words one version of a conflict. */
+    describe?: (values: T, isSaved: boolean) => string
+    /** Words a refusal. */
+    explain?: (refusal: ApiError) => string | undefined
+    isWide?: boolean
+    testid?: string
     onclose: () => void
     children: Snippet
   }
-  /** A form that saves corrections of homes, trips or albums. */
-  let { title, hint, corrections, done, onclose, children }: Props = $props()
+  /** A form that saves corrections. Cancel discards its draft, and Esc keeps it. */
+  let { title, hint, draft, corrections, done, describe, explain, isWide = false, testid, onclose, children }: Props = $props()
   const id = $props.id()
   let dialog: HTMLDialogElement
-  let busy = $state(false)
-  let error = $state('')
 
   $effect(() => dialog.showModal())
 
   async function onsubmit(e: SubmitEvent) {
     e.preventDefault()
     const shown = dialog
-    busy = true
-    error = ''
-    await correct(corrections, done, (refusal) => (error = refusal.code === 'trip-without-data' ? w.lifeEdits.noData : refusal.message))
-    busy = false
-    if (!error) shown.close()
+    if (await saveCorrections(draft, () => corrections, done, explain)) shown.close()
+  }
+
+  function cancel() {
+    draft.discard()
+    dialog.close()
+  }
+
+  function oncancel() {
+    if (draft.leave()) return
+    draft.isRestored = true
+    toasts.info(w.drafts.kept)
   }
 </script>
 
-<dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={id}>
+<dialog bind:this={dialog} {onclose} {oncancel} onkeydown={(e) => e.stopPropagation()} aria-labelledby={id} class={{ wide: isWide }} data-testid={testid}>
   <form {onsubmit}>
     <h2 {id}>{title}</h2>
     <p class="dim">{hint}</p>
     {@render children()}
-    {#if error}<p class="wrong" role="alert">{error}</p>{/if}
+    <SaveStatus {draft} {describe} />
     <div class="actions">
-      <button type="button" class="button" onclick={() => dialog.close()}>{w.cancel}</button>
-      <button class="button primary" disabled={busy || !corrections.length}>{w.save}</button>
+      <button type="button" class="button" onclick={cancel}>{w.cancel}</button>
+      <button class="button primary" aria-busy={draft.isSaving} disabled={!corrections.length} data-testid="confirm">{w.save}</button>
     </div>
   </form>
 </dialog>
@@ -50,6 +66,10 @@
 <style>
   dialog {
     width: min(440px, calc(100vw - 24px));
+  }
+
+  .wide {
+    width: min(560px, calc(100vw - 24px));
   }
 
   form :global(label) {

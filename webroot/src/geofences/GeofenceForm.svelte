@@ -1,16 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import * as api from '../api/geofences'
-  import { errorText } from '../api/http'
   import PlaceField, { type Chosen } from '../edit/PlaceField.svelte'
-  import { type RingIndex, ringIndexesOf, partsOf, rounded } from '../logic/geofences'
+  import { type RingIndex, ringIndexesOf, partsOf, rounded, shapeKey } from '../logic/geofences'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import { places } from '../state/places.svelte'
   import { w } from '../words'
   import CircleFields from './CircleFields.svelte'
-  import { type Draft, RADIUS } from './draft.svelte'
+  import { describeFields, type Draft, RADIUS } from './draft.svelte'
 
   interface Props {
     draft: Draft
+    /** Undefined for a new geofence. */
+    id: string | undefined
     /** False in a browser without WebGL 2, which the drawing library needs. */
     canDraw: boolean
     /** Asks for these rings to be shown on the map. */
@@ -19,10 +21,8 @@
     oncancel: () => void
   }
   /** The name and shape of a draft. A refusal of the server leaves both as they are. */
-  let { draft, canDraw, onreveal, onsaved, oncancel }: Props = $props()
+  let { draft, id, canDraw, onreveal, onsaved, oncancel }: Props = $props()
   const s = w.geofences.form
-  let problem = $state('')
-  let busy = $state(false)
   let search = $state('')
   let place = $state.raw<Chosen | undefined>()
   let isSearching = $state(false)
@@ -55,28 +55,33 @@
     onreveal(parts[at.part] ?? [])
   }
 
+  /** An earlier attempt may have created the geofence, although its response was lost. */
+  async function create({ name, shape, changes }: Draft): Promise<api.Geofence | undefined> {
+    const same = (await api.list()).find((other) => other.name === name.trim() && shape && shapeKey(other) === shapeKey(shape))
+    return same ?? (await api.create(changes))[0]
+  }
+
   async function save(e: SubmitEvent) {
     e.preventDefault()
-    const { original, changes } = draft
-    problem = draft.shape ? '' : s.unfinished
-    if (busy || problem) return
-    if (!Object.keys(changes).length) return oncancel()
-    busy = true
-    try {
-      const [saved] = original ? [await api.change(original.id, changes)] : await api.create(changes)
-      if (saved) onsaved(saved)
-    } catch (error) {
-      problem = errorText(error)
-    }
-    busy = false
+    const edited = draft
+    let saved: api.Geofence | undefined
+    if (!edited.shape) return void (edited.form.error = s.unfinished)
+    if (!edited.form.isChanged) return cancel()
+    await edited.form.save(async () => (saved = await (id ? api.change(id, { ...edited.changes, seen: edited.seen }) : create(edited))))
+    if (saved) onsaved(saved)
+  }
+
+  function cancel() {
+    draft.form.discard()
+    oncancel()
   }
 
   /** On a phone, the keyboard would cover the map. */
   const focusName = (el: HTMLInputElement) => untrack(() => void (matchMedia('(pointer: fine)').matches && el.focus()))
 </script>
 
-<h1>{draft.original ? s.editTitle : w.geofences.add[draft.kind]}</h1>
-<form onsubmit={save} aria-busy={busy} data-tools={draft.tools} data-testid="geofence-form">
+<h1>{id ? s.editTitle : w.geofences.add[draft.kind]}</h1>
+<form onsubmit={save} aria-busy={draft.form.isSaving} data-tools={draft.tools} data-testid="geofence-form">
   <p class="dim" role="status">{hint}</p>
   {#if places.all?.length}
     <PlaceField label={s.place} placeholder={s.findPlace} help={s.placeHelp} bind:text={search} bind:value={() => place, choosePlace} active={isSearching} onfocus={() => (isSearching = true)} testid="geofence-place" />
@@ -93,11 +98,11 @@
     </label>
     <p class="small dim">{s.othersKept}</p>
   {/if}
-  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+  <SaveStatus draft={draft.form} describe={describeFields} onreplace={() => draft.replace(draft.shape)} />
   <div class="actions">
     <button class="button primary">{w.save}</button>
     {#if rings.length === 1 && draft.tools !== 'loading' && draft.kind === 'polygon'}<button type="button" class="button" onclick={() => draft.replace(undefined)}>{s.redraw}</button>{/if}
-    <button type="button" class="button plain" onclick={oncancel}>{w.cancel}</button>
+    <button type="button" class="button plain" onclick={cancel}>{w.cancel}</button>
   </div>
 </form>
 
@@ -111,9 +116,5 @@
 
   .actions {
     margin-top: var(--s8);
-  }
-
-  .wrong {
-    overflow-wrap: anywhere;
   }
 </style>

@@ -1,36 +1,75 @@
 import type { Map as MapLibre } from 'maplibre-gl'
-import type { Circle, Geofence, Ring, Shape } from '../api/geofences'
-import { circleAfter, circleThrough, fieldsOf, handlesOf, partsOf, type RingIndex, shapeKey, withRing } from '../logic/geofences'
+import type { Circle, Ring, Shape } from '../api/geofences'
+import { circleAfter, circleThrough, fieldsOf, handlesOf, partsOf, type RingIndex, withRing } from '../logic/geofences'
+import { FormDraft, type Values } from '../state/form-draft.svelte'
+import { w } from '../words'
+import { distanceText } from '../words/format'
 import type { Drawing } from './drawing'
 
 /** In metres, as on the server. */
 export const RADIUS = { min: 10, usual: 100, max: 500_000 }
 
+/** The shape is undefined until something has been drawn or typed. */
+type Fields = { name: string; shape: Shape | undefined }
+
+/** Reads a geofence, a zone or the values of a conflict. */
+function readFields(stored: Values): Fields {
+  const { name, geometry, lon, lat, radius } = stored
+  return { name: String(name), shape: (geometry ? { shape: 'polygon', geometry } : { shape: 'circle', lon, lat, radius }) as Shape }
+}
+
+/** Words one version of a conflict. */
+export function describeFields({ name, shape }: Fields): string {
+  if (!shape) return name
+  const size = shape.shape === 'circle' ? `${shape.lat.toFixed(5)}, ${shape.lon.toFixed(5)} · ${distanceText(shape.radius)}` : w.drafts.vertices(partsOf(shape).flat().reduce((sum, ring) => sum + ring.length - 1, 0))
+  return [name, size].filter(Boolean).join(' · ')
+}
+
 /** A geofence that is being created or edited. It holds the whole shape, while the drawing library holds one ring of it. */
 export class Draft {
   readonly kind: Shape['shape']
-  readonly original: Geofence | undefined
-  name = $state('')
-  /** Undefined until something has been drawn or typed. */
-  shape = $state.raw<Shape | undefined>()
+  readonly form: FormDraft<Fields>
   ring = $state.raw<RingIndex>({ part: 0, ring: 0 })
   tools = $state<'loading' | 'ready' | 'not-loaded' | 'unsupported-shape'>('loading')
   #drawing: Drawing | undefined
   /** The circle whose handles the library holds. */
   #handled: Circle | undefined
 
-  constructor(kind: Shape['shape'], original?: Geofence) {
+  /** @param saved the geofence or zone that the form begins with */
+  constructor(formName: string, kind: Shape['shape'], saved?: Values) {
+    const fields = saved ? readFields(saved) : { name: '', shape: undefined }
     this.kind = kind
-    this.original = original
-    this.name = original?.name ?? ''
-    this.shape = original
+    this.form = new FormDraft(formName, () => fields, { read: readFields })
   }
 
-  /** The fields that differ from the original, or all of them for a new geofence. */
+  get name(): string {
+    return this.form.values.name
+  }
+
+  set name(name: string) {
+    this.form.values.name = name
+  }
+
+  get shape(): Shape | undefined {
+    return this.form.values.shape
+  }
+
+  set shape(shape: Shape | undefined) {
+    this.form.values.shape = shape
+  }
+
+  /** The fields that the user has changed. */
   get changes(): object {
-    const { original, shape } = this
-    const name = this.name.trim()
-    return { ...(name !== original?.name && { name }), ...(shape && (!original || shapeKey(shape) !== shapeKey(original)) && fieldsOf(shape)) }
+    return this.#pickChanged({ name: this.name.trim(), shape: this.shape })
+  }
+
+  /** The values that these changes replace. */
+  get seen(): Values {
+    return this.#pickChanged(this.form.seen)
+  }
+
+  #pickChanged({ name, shape }: Fields): Values {
+    return { ...(this.form.hasChanged('name') && { name }), ...(shape && this.form.hasChanged('shape') && fieldsOf(shape)) }
   }
 
   /** Loads the drawing library and shows its tools on a map. Returns a function that removes them. */

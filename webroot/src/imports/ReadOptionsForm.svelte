@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { errorText } from '../api/http'
   import type { ImportId, LedgerFile } from '../api/types'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { imports } from '../state/imports.svelte'
   import { w } from '../words'
   import OptionFields from './OptionFields.svelte'
@@ -8,32 +9,24 @@
   /** Reads one file of an import again with other read options, such as a time zone. */
   let { id, file }: { id: ImportId; file: LedgerFile } = $props()
 
-  let changes = $state<Record<string, string>>({})
-  const values = $derived({ ...file.options, ...changes })
-  let busy = $state(false)
-  let problem = $state('')
+  const formName = $derived(`read-options:${id}:${file.path}`)
+  const draft = $derived(new FormDraft(formName, () => ({ changes: {} as Record<string, string> })))
+  const changeOption = (name: string, value: string) => (draft.values.changes = { ...draft.values.changes, [name]: value })
+  const values = $derived({ ...file.options, ...draft.values.changes })
 
-  async function submit(event: SubmitEvent) {
+  function submit(event: SubmitEvent) {
     event.preventDefault()
-    busy = true
-    problem = ''
-    try {
-      await imports.readAgain(id, false, [], { ...values, path: file.path })
-    } catch (e) {
-      problem = errorText(e)
-    } finally {
-      busy = false
-    }
+    void draft.save(() => imports.readAgain(id, false, [], { ...values, path: file.path }))
   }
 </script>
 
 <details data-testid="read-options">
   <summary>{w.add.options.change}</summary>
   <form onsubmit={submit}>
-    <OptionFields {values} onchange={(name, value) => { changes[name] = value }} />
-    <button class="button" disabled={busy}>{w.add.options.apply}</button>
+    <OptionFields {values} onchange={changeOption} />
+    <button class="button" aria-busy={draft.isSaving}>{w.add.options.apply}</button>
+    <SaveStatus {draft} />
   </form>
-  {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
 </details>
 
 <style>
@@ -51,9 +44,5 @@
     align-items: end;
     gap: var(--s8);
     padding: var(--s8) 0;
-  }
-
-  .problem {
-    color: var(--bad);
   }
 </style>

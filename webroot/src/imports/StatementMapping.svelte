@@ -5,6 +5,8 @@
   import { assignRole, formatColumns, isComplete, listRoles, type StatementColumn } from '../logic/columns'
   import { noteLanguage, noteText } from '../logic/ledger'
   import { describeAmount } from '../logic/payments'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { imports } from '../state/imports.svelte'
   import { w } from '../words'
   import { date } from '../words/format'
@@ -15,11 +17,12 @@
 
   const uid = $props.id()
   const words = w.importFindings.statement
-  let changes = $state<Record<string, string>>({})
-  const values = $derived({ ...options, ...changes })
+  const formName = $derived(`statement:${id}:${path}`)
+  const draft = $derived(new FormDraft(formName, () => ({ changes: {} as Record<string, string> })))
+  const changeOption = (name: string, value: string) => (draft.values.changes = { ...draft.values.changes, [name]: value })
+  const values = $derived({ ...options, ...draft.values.changes })
   let columns = $state<StatementColumn[]>([])
   let preview = $state<StatementPreview>()
-  let isBusy = $state(false)
   let problem = $state('')
 
   $effect(() => {
@@ -42,19 +45,12 @@
   function chooseRole(name: string, role: string) {
     const known = [...listRoles(values['columns'] ?? ''), ...(preview?.columns ?? []).flatMap((column) => column.role ?? [])]
     columns = assignRole(columns, name, role || null)
-    if (isComplete(columns)) changes['columns'] = formatColumns(columns, known)
+    if (isComplete(columns)) changeOption('columns', formatColumns(columns, known))
   }
 
-  async function submit(event: SubmitEvent) {
+  function submit(event: SubmitEvent) {
     event.preventDefault()
-    isBusy = true
-    try {
-      await imports.readAgain(id, false, [], { ...values, path })
-    } catch (e) {
-      problem = errorText(e)
-    } finally {
-      isBusy = false
-    }
+    void draft.save(() => imports.readAgain(id, false, [], { ...values, path }))
   }
 </script>
 
@@ -72,7 +68,7 @@
         </div>
       {/each}
     </div>
-    <div class="fields options"><OptionFields {values} onchange={(name, value) => { changes[name] = value }} /></div>
+    <div class="fields options"><OptionFields {values} onchange={changeOption} /></div>
   {/if}
   {#if problem}
     <p class="problem" role="alert">{problem}</p>
@@ -94,8 +90,9 @@
       <p>{words.result(preview.payments, preview.rejected)}</p>
       {#each preview.notes as note (note)}<p class="dim" lang={noteLanguage(note)}>{noteText(note)}</p>{/each}
     </div>
-    <button class="button" disabled={isBusy || !preview.payments}>{words.confirm}</button>
+    <button class="button" aria-busy={draft.isSaving} disabled={!preview.payments}>{words.confirm}</button>
   {/if}
+  <SaveStatus {draft} />
 </form>
 
 <style>

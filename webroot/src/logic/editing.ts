@@ -139,3 +139,9 @@ export function anchorOf(note: NoteAnchor): NoteAnchor {
   if (note.subject === 'day') return { subject: 'day', date: note.date }
   return note.subject === 'place' ? { subject: 'place', lon: note.lon, lat: note.lat } : { subject: 'trip', first_day: note.first_day, last_day: note.last_day }
 }
+
+/** The title of the trip that has most nights of some days, or else of one that has any of the days. */
+export function findTripName(trips: { from: number; to: number; name: string }[], first: number, last: number): string {
+  const countSharedNights = ({ from, to }: (typeof trips)[number]) => Math.min(Math.max(to, from + 1), Math.max(last, first + 1)) - Math.max(from, first)
+  return trips.filter(({ from, to }) => from <= last && first <= to).sort((a, b) => countSharedNights(b) - countSharedNights(a))[0]?.name ?? ''
+}

@@ -12,6 +12,14 @@ export interface LinkChoice {
   corrections: Correction[]
 }
 
+/** The links of a payment that its form sets. */
+export type LinkField = 'role' | 'place' | 'receipt'
+
+/** The fields that say how a correction sets a link. */
+export const pickLink = (edit: Record<string, unknown> = {}): Record<string, unknown> => Object.fromEntries(['kind', 'link', 'other', 'at'].map((field) => [field, edit[field] ?? '']))
+
+export const findLinkField = (edit: Record<string, unknown>): LinkField => (edit['link'] === 'place' || edit['link'] === 'receipt' ? edit['link'] : 'role')
+
 /** Formats an amount that has no sign. */
 export const formatSum = ({ amount, currency }: { amount: string; currency: string }): string => formatPrice(amount, currency)
 

@@ -237,7 +237,7 @@
       <DocumentSection {documents} hasDates={false} />
       {#if entries.some((e) => e.profile)}<ProfileQuestion />{/if}
       <DayTools {editor} {span} {parts} />
-      <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} onload={(has) => (hasNote = has)} />
+      <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} subject={isoOf(shown.day)} onload={(has) => (hasNote = has)} />
     {/if}
   </Sheet>
   {#if acting}

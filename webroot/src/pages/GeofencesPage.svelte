@@ -71,7 +71,7 @@
   /** A poll that only changes who is inside must not make the map load all shapes again. */
   const drawnKey = $derived(all.map((g) => g.id + g.name + shapeKey(g)).join())
   const drawn = $derived(drawnKey ? untrack(() => all) : [])
-  const editedId = $derived(draft?.original?.id)
+  const editedId = $derived(draft && selected?.id)
   const others = $derived(drawn.filter((g) => g.id !== editedId))
   const areas = $derived(others.flatMap(partsOf))
   const discs = $derived(others.map((g): Disc => ({ id: g.id, at: anchorOf(g), radius: 3, isRimless: true, colour: AREA.colour, name: g.name, rank: g.id === id ? 0 : 1, isRare: drawn.length > FEW && g.id !== id })))
@@ -99,7 +99,7 @@
   })
 
   function startDraft(kind: Draft['kind']) {
-    draft = new Draft(kind)
+    draft = new Draft(`new-geofence:${kind}`, kind)
     if (familiar && (view ?? start).zoom < DRAWING_ZOOM) map?.show(familiar)
   }
 
@@ -144,9 +144,9 @@
   <Sheet label={w.pages.geofences}>
     <div class="content" tabindex="-1" bind:this={content}>
       {#if draft}
-        <GeofenceForm {draft} {canDraw} onreveal={reveal} onsaved={finishDraft} oncancel={() => (draft = undefined)} />
+        <GeofenceForm {draft} {id} {canDraw} onreveal={reveal} onsaved={finishDraft} oncancel={() => (draft = undefined)} />
       {:else if selected}
-        <GeofenceDetails geofence={selected} onedit={() => (draft = new Draft(selected.shape, selected))} ondelete={() => remove(selected)} />
+        <GeofenceDetails geofence={selected} onedit={() => (draft = new Draft(`geofence:${selected.id}`, selected.shape, selected))} ondelete={() => remove(selected)} />
       {:else if list.latest && !id}
         <GeofenceList {all} bind:search ondraw={startDraft} onimported={showStored} onpoint={(g) => (pointed = g)} />
       {:else}

@@ -21,7 +21,8 @@
   import NameSuggestions from '../places/NameSuggestions.svelte'
   import PlaceSummary from '../places/PlaceSummary.svelte'
   import HidePlaceButton from '../sharing/HidePlaceButton.svelte'
-  import { correct } from '../state/corrections.svelte'
+  import { createNameDraft, describeName, type PlaceName, saveName } from '../places/place-name'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { places } from '../state/places.svelte'
@@ -39,8 +40,6 @@
   let height = $state(0)
   let map = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
-  let category = $state('')
-  let renaming = $state<string | undefined>()
 
   $effect(() => void places.load())
   $effect(() => {
@@ -67,11 +66,17 @@
   const hours = $derived(usualHours(visits, zone))
   const most = $derived(Math.max(1, ...hours.flat()))
 
-  async function rename(e: SubmitEvent) {
+  const draft = $derived(createNameDraft(id, () => ({ name: place?.name ?? '', category: place?.category ?? '' })))
+
+  function rename(e: SubmitEvent) {
     e.preventDefault()
-    const name = renaming?.trim()
-    if (place && name && (name !== place.name || category !== (place.category ?? ''))) await correct([{ kind: 'name-place', lon: place.lon, lat: place.lat, name, category }], w.place.renamed(name))
-    renaming = undefined
+    if (place && draft.isChanged && draft.values.name.trim()) void saveName(draft, place)
+    else draft.discard()
+  }
+
+  async function takeSuggestion(chosen: PlaceName) {
+    Object.assign(draft.values, chosen)
+    if (place) await saveName(draft, place)
   }
 
   async function addGeofence() {
@@ -110,27 +115,28 @@
     <Sheet label={place.name}>
       <p class="above">
         <a class="town" href={href('places', `${place.country_code}.${place.town}`)}><i class="dot" style:--c="var(--town{place.hue})"></i>{w.place.in(place.town)}</a>
-        {#if renaming === undefined}<button class="link" onclick={() => { renaming = place.name; category = place.category ?? '' }}>{w.place.rename}</button>{/if}
+        {#if !draft.isOpen}<button class="link" onclick={() => draft.open()}>{w.place.rename}</button>{/if}
       </p>
-      {#if renaming === undefined}
+      {#if !draft.isOpen}
         <h1>{place.name}</h1>
       {:else}
         <h1 class="visually-hidden">{place.name}</h1>
         <form onsubmit={rename}>
           <!-- svelte-ignore a11y_autofocus -->
-          <input bind:value={renaming} maxlength="200" aria-label={w.places.nameLabel} autofocus onfocus={(e) => focus(e.currentTarget)} onkeydown={(e) => e.key === 'Escape' && (renaming = undefined)} data-testid="rename" />
-          <select class="input" bind:value={category} aria-label={w.placeNames.category}>
+          <input bind:value={draft.values.name} maxlength="200" aria-label={w.places.nameLabel} autofocus onfocus={(e) => focus(e.currentTarget)} onkeydown={(e) => e.key === 'Escape' && draft.leave()} data-testid="rename" />
+          <select class="input" bind:value={draft.values.category} aria-label={w.placeNames.category}>
             <option value="">{w.placeNames.noCategory}</option>
-            {#each listCategories(place.category) as value (value)}<option {value}>{formatCategory(value)}</option>{/each}
+            {#each listCategories(draft.seen.category || draft.values.category) as value (value)}<option {value}>{formatCategory(value)}</option>{/each}
           </select>
-          <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => (renaming = undefined)}>{w.cancel}</button></div>
-          <NameSuggestions {place} onsaved={() => (renaming = undefined)} />
+          <SaveStatus {draft} describe={describeName} />
+          <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={() => draft.discard()}>{w.cancel}</button></div>
+          <NameSuggestions {place} onchoose={takeSuggestion} />
         </form>
       {/if}
       <p class="lead">{#if shown}<PlaceSummary {shown} />{/if}</p>
       {#if details}<p class="dim">{details}</p>{/if}
       <p class="areas"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button><HidePlaceButton {place} /></p>
-      <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
+      <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} subject={id} />
       <Highlights filter={{ place: place.id }} columns={4} rows={2} />
       <h2>{w.place.every}</h2>
       <ol class="years">

@@ -34,6 +34,10 @@
   })
   const day = $derived(today(now))
 
+  /** The day of a note that is being written. It stays in its field when midnight passes. */
+  let draftDay = $state<number>()
+  const noteDay = $derived(draftDay ?? day)
+
   const todayData = new DayData(() => day)
   const yesterdayData = new DayData(() => day - 1)
   const appointments = new Upcoming('events', APPOINTMENT_DAYS, () => day)
@@ -61,7 +65,8 @@
     <section data-testid="today">
       <h2>{w.pages.today}</h2>
       <DaySummary {day} data={todayData} nothing={s.nothingYet} />
-      <Notes anchor={{ subject: 'day', date: isoOf(day) }} prompt={s.notePrompt} />
+      {#if noteDay !== day}<p class="dim" role="status">{w.drafts.noteFor(`${weekdayName(noteDay)}, ${dayMonth(noteDay)}`)}</p>{/if}
+      <Notes anchor={{ subject: 'day', date: isoOf(noteDay) }} subject={isoOf(noteDay)} prompt={s.notePrompt} ondraft={(isChanged) => (draftDay = isChanged ? noteDay : undefined)} />
     </section>
 
     <div class="beside">
@@ -100,7 +105,7 @@
       <section data-testid="yesterday">
         <h2>{s.yesterday}</h2>
         <DaySummary day={day - 1} data={yesterdayData} nothing={s.nothing} />
-        <Notes anchor={{ subject: 'day', date: isoOf(day - 1) }} />
+        {#if noteDay !== day - 1}<Notes anchor={{ subject: 'day', date: isoOf(day - 1) }} subject={isoOf(day - 1)} />{/if}
       </section>
       {#if memory}
         <section data-testid="best-memory">

@@ -111,7 +111,7 @@
       <p class="lead">{w.trip.summary(trip.nights - transit, new Set(towns.map((s) => s.town)).size, transit ? [w.lifeEdits.transit(transit), ...ways] : ways)}</p>
       {#if period && photos.value?.total}<p><a class="link" href={galleryHref(period)}>{w.entries.many.photo(photos.value.total)}</a></p>{/if}
       <TripActions {life} {trip} />
-      <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} />
+      <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} subject={isoOf(trip.from)} />
       <ol class="trail" aria-label={w.trip.days}>
         {#each stops as stop (stop.days[0]?.day)}
           <li style:--c="var(--town{hue(stop.town)})">

@@ -17,7 +17,7 @@
   import ZoneForm from '../sharing/ZoneForm.svelte'
   import ZoneLegend from '../sharing/ZoneLegend.svelte'
   import ZoneList from '../sharing/ZoneList.svelte'
-  import { allowedRadius, centreOf, circleAt, circleOf, outlineOf, zoneAt, zoneName } from '../sharing/zones'
+  import { allowedRadius, centreOf, circleAt, outlineOf, zoneAt, zoneName } from '../sharing/zones'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -47,15 +47,11 @@
   const isFixed = $derived(!!selected?.home)
   const circle = $derived(draft?.shape?.shape === 'circle' ? draft.shape : undefined)
 
-  function draftOf(area: Area, name = ''): Draft {
-    return Object.assign(new Draft('circle'), { name, shape: circleOf(area) })
-  }
-
   $effect(() => editor.list.poll())
   $effect(() => void places.load())
   $effect(() => {
     void selectedId
-    draft = untrack(() => selected && draftOf(selected, selected.name))
+    draft = untrack(() => selected && new Draft(`zone:${selected.id}`, 'circle', selected))
   })
   $effect(() => {
     const [edited, library] = [draft, mapLibre]
@@ -96,8 +92,10 @@
   }
 
   function add(at: LonLat) {
-    draft = draftOf(circleAt(at))
-    reveal(circleAt(at))
+    const added = new Draft('new-zone', 'circle')
+    added.shape ??= circleAt(at)
+    draft = added
+    if (added.shape.shape === 'circle') reveal(added.shape)
   }
 
   /** Adds a zone in the middle of what is visible of the map. */

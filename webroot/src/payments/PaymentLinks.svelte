@@ -1,46 +1,36 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import { corrections } from '../api/settings'
   import { type LinkedPayment, readPaymentLinks } from '../api/spending'
-  import { formatSum, type LinkChoice, listPlaceChoices, listReceiptChoices, listRoleChoices, namePayment, namePlace, nameReceipt } from '../logic/spending'
+  import { formatSum, namePayment, namePlace, nameReceipt } from '../logic/spending'
   import { formatRoute } from '../logic/url'
   import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
-  import { correct } from '../state/corrections.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
+  import PaymentLinkForm from './PaymentLinkForm.svelte'
 
   /** What a booked payment counts as, with its place and receipt, and a form that corrects them. */
   let { id, isCredit, zone }: { id: string; isCredit: boolean; zone: string } = $props()
 
   const s = w.payments.links
-  const loaded = new Loaded({ key: () => id, load: (signal) => readPaymentLinks(id, zone, signal), isPending: ({ indexing }) => !!indexing })
-  const links = $derived(loaded.value)
-  /** The lists of the open form. They stay as they are while the lake changes. */
-  let fields = $state<{ name: string; choices: LinkChoice[]; chosen: number }[] | undefined>()
-  let isSaving = $state(false)
+  const loaded = new Loaded({ key: () => id, load, isPending: ({ links }) => !!links.indexing })
+  const links = $derived(loaded.value?.links)
+  let isEditing = $state(false)
   let opener: HTMLElement | undefined = $state()
 
   const linkToRecord = (record: string) => formatRoute({ page: 'payments', options: { record } })
 
-  function edit() {
-    if (!links) return
-    const lists: [string, LinkChoice[]][] = [[s.role, listRoleChoices(id, links, isCredit)], [s.place, listPlaceChoices(id, links)], [s.receipt, listReceiptChoices(id, links)]]
-    fields = lists.filter(([, choices]) => choices.length > 1).map(([name, choices]) => ({ name, choices, chosen: 0 }))
+  async function load(signal: AbortSignal) {
+    const links = await readPaymentLinks(id, zone, signal)
+    const made = links.corrected.length ? await corrections() : []
+    return { links, edits: made.map(({ correction }) => correction).filter((edit) => edit['payment'] === id) }
   }
 
   async function close() {
-    fields = undefined
+    isEditing = false
     await tick()
     opener?.focus()
-  }
-
-  async function save(e: SubmitEvent) {
-    e.preventDefault()
-    if (isSaving) return
-    const corrections = fields?.flatMap(({ choices, chosen }) => choices[chosen]?.corrections ?? []) ?? []
-    isSaving = true
-    if (!corrections.length || (await correct(corrections, s.saved))) await close()
-    isSaving = false
   }
 </script>
 
@@ -50,18 +40,8 @@
 
 <div data-testid="payment-links">
   <LoadState of={loaded} />
-  {#if fields}
-    <form onsubmit={save}>
-      {#each fields as field, index (field.name)}
-        <label>
-          {field.name}
-          <select class="input" bind:value={field.chosen} {@attach (element) => void (index || element.focus())}>
-            {#each field.choices as { label }, value (value)}<option {value}>{label}</option>{/each}
-          </select>
-        </label>
-      {/each}
-      <div class="actions"><button class="button primary" aria-busy={isSaving}>{w.save}</button><button type="button" class="button plain" onclick={close}>{w.cancel}</button></div>
-    </form>
+  {#if isEditing && loaded.value}
+    <PaymentLinkForm {id} {isCredit} {...loaded.value} onclose={close} />
   {:else if links}
     <table class="facts"><tbody>
       <tr><th>{s.role}</th><td>{s.roles[links.role]}</td></tr>
@@ -76,13 +56,12 @@
       {/if}
     </tbody></table>
     {#if links.indexing}<p class="dim small" role="status">{s.indexing}</p>{/if}
-    <p><button class="link" bind:this={opener} onclick={edit}>{s.correct}</button> {#if links.corrected.length}<span class="dim small">{s.corrected}</span>{/if}</p>
+    <p><button class="link" bind:this={opener} onclick={() => (isEditing = true)}>{s.correct}</button> {#if links.corrected.length}<span class="dim small">{s.corrected}</span>{/if}</p>
   {/if}
 </div>
 
 <style>
-  table,
-  form {
+  table {
     border-top: 1px solid var(--line);
   }
 
@@ -93,16 +72,5 @@
 
   td {
     overflow-wrap: anywhere;
-  }
-
-  label {
-    display: grid;
-    gap: var(--s4);
-    margin-top: var(--s8);
-  }
-
-  select {
-    width: 100%;
-    min-width: 0;
   }
 </style>

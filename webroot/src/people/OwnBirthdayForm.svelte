@@ -1,18 +1,19 @@
 <script lang="ts">
-  import { correct } from '../state/corrections.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { saveCorrections } from '../state/corrections.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { w } from '../words'
 
   /** Sets the user's own birthday. One from a card may have no year, which a date field cannot show. */
   let { birthday = '' }: { birthday: string | undefined } = $props()
 
   const s = w.people.birthday
-  let date = $derived(birthday.startsWith('--') ? '' : birthday)
-  let error = $state('')
+  const draft = new FormDraft('own-birthday', () => ({ birthday }))
+  const date = $derived(draft.values.birthday.startsWith('--') ? '' : draft.values.birthday)
 
-  async function onsubmit(e: SubmitEvent) {
+  function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    error = ''
-    await correct([{ kind: 'set-birthday', birthday: date }], date ? s.saved : s.removed, () => (error = s.invalid))
+    void saveCorrections(draft, () => [{ kind: 'set-birthday', birthday: date, seen: { ...draft.seen } }], date ? s.saved : s.removed, ({ status }) => (status === 400 ? s.invalid : undefined))
   }
 </script>
 
@@ -20,10 +21,10 @@
   <h2 id="own-birthday">{s.title}</h2>
   <p class="dim">{s.text}</p>
   <form class="actions" {onsubmit}>
-    <input class="input" type="date" min="1800-01-01" max="9999-12-31" autocomplete="bday" aria-labelledby="own-birthday" aria-invalid={!!error} bind:value={date} data-testid="own-birthday" />
-    <button class="button" disabled={date === birthday}>{s.save}</button>
+    <input class="input" type="date" min="1800-01-01" max="9999-12-31" autocomplete="bday" aria-labelledby="own-birthday" aria-invalid={!!draft.error} bind:value={() => date, (typed) => (draft.values.birthday = typed)} data-testid="own-birthday" />
+    <button class="button" disabled={date === draft.seen.birthday}>{s.save}</button>
+    <SaveStatus {draft} />
   </form>
-  <p class="wrong" role="alert">{error}</p>
 </section>
 
 <style>

@@ -3,6 +3,7 @@
   import EditDialog from '../edit/EditDialog.svelte'
   import ShareButton from '../sharing/ShareButton.svelte'
   import { correct } from '../state/corrections.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import { removeFromAlbum } from './filing'
@@ -11,8 +12,9 @@
   /** Shares, renames or deletes an album, or removes the selected photos from it. */
   let { album, selection }: { album: Album; selection: PhotoSelection } = $props()
   const s = w.photos
-  /** Defined while the album is being renamed. */
-  let name = $state<string | undefined>()
+  const id = $derived(album.id)
+  const draft = $derived(new FormDraft(`album-name:${id}`, () => ({ name: album.title })))
+  let isRenaming = $state(false)
 
   function deleteAlbum() {
     void correct([{ kind: 'delete-album', album: album.id }], s.albumEdits['delete-album'])
@@ -29,13 +31,13 @@
     <button class="button plain" disabled={!selection.photos.length} onclick={removeSelected}>{s.removeFromAlbum}</button>
   {:else}
     {#if album.count}<ShareButton subject={{ album: album.id, name: album.title }} label={w.sharing.album.share} />{/if}
-    <button class="button plain" onclick={() => (name = album.title)}>{s.renameAlbum}</button>
+    <button class="button plain" onclick={() => (isRenaming = true)}>{s.renameAlbum}</button>
     <button class="button plain" onclick={deleteAlbum}>{s.deleteAlbum}</button>
   {/if}
 </p>
-{#if name !== undefined}
-  <EditDialog title={s.renameAlbum} hint={s.albumHint} corrections={['', album.title].includes(name.trim()) ? [] : [{ kind: 'rename-album', album: album.id, name }]} done={s.albumEdits['rename-album']} onclose={() => (name = undefined)}>
-    <label><span class="small dim">{s.albumName}</span><input class="input" maxlength="200" bind:value={name} /></label>
+{#if isRenaming}
+  <EditDialog title={s.renameAlbum} hint={s.albumHint} {draft} corrections={draft.isChanged && draft.values.name.trim() ? [{ kind: 'rename-album', album: id, name: draft.values.name, seen: { ...draft.seen } }] : []} done={s.albumEdits['rename-album']} onclose={() => (isRenaming = false)}>
+    <label><span class="small dim">{s.albumName}</span><input class="input" maxlength="200" bind:value={draft.values.name} /></label>
   </EditDialog>
 {/if}
 

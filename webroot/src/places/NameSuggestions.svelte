@@ -1,14 +1,14 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { suggestNames } from '../api/place-names'
-  import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import { distanceText } from '../words/format'
   import { formatCategory } from './categories'
+  import type { PlaceName } from './place-name'
 
   /** Offers names for a place. One click saves the name and its category. */
-  const { place, onsaved }: { place: { id: string; lon: number; lat: number }; onsaved: () => void } = $props()
+  const { place, onchoose }: { place: { id: string }; onchoose: (chosen: PlaceName) => Promise<unknown> } = $props()
 
   const id = $derived(place.id)
   const suggestions = $derived(suggestNames(id))
@@ -16,7 +16,7 @@
 
   async function save(name: string, category = ''): Promise<void> {
     isBusy = true
-    if (await correct([{ kind: 'name-place', lon: place.lon, lat: place.lat, name, category }], w.place.renamed(name))) onsaved()
+    await onchoose({ name, category })
     isBusy = false
   }
 </script>

@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { Circle } from '../api/geofences'
-  import { addZone, changeZone, type Zone } from '../api/privacy-zones'
+  import { addZone, changeZone, listZones, type Zone } from '../api/privacy-zones'
   import CircleFields from '../geofences/CircleFields.svelte'
-  import type { Draft } from '../geofences/draft.svelte'
+  import { describeFields, type Draft } from '../geofences/draft.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import { places } from '../state/places.svelte'
   import { w } from '../words'
   import { sharingError } from './errors'
@@ -22,23 +23,30 @@
   /** The name, centre and radius of a zone. A refusal of the server leaves them as they are. */
   let { zone, draft, circle, onchange, onsaved, onclose, onswitch, ondelete }: Props = $props()
   const s = w.sharing.zones
-  let problem = $state('')
-  let busy = $state(false)
 
   const hint = $derived(zone?.home ? `${s.fixed} ${zone.removable ? '' : s.kept}` : draft.tools === 'ready' ? s.drag : s.move)
 
+  /** An earlier attempt may have added the zone, although its response was lost. */
+  async function send(): Promise<Zone> {
+    const listChanges = (from: Zone | undefined) => changeOf(from, draft.name.trim(), { ...circle, radius: allowedRadius(circle.radius) })
+    if (!zone) return (await listZones()).find((other) => !Object.keys(listChanges(other)).length) ?? addZone(listChanges(undefined))
+    const before = { ...zone, name: draft.form.seen.name, ...draft.form.seen.shape }
+    const change = listChanges(before)
+    return changeZone(zone.id, { ...change, seen: Object.fromEntries(Object.entries(before).filter(([field]) => field in change)) })
+  }
+
   async function save(e: SubmitEvent) {
     e.preventDefault()
-    const change = changeOf(zone, draft.name.trim(), { ...circle, radius: allowedRadius(circle.radius) })
-    if (busy) return
-    if (!Object.keys(change).length) return onclose()
-    ;[busy, problem] = [true, '']
-    try {
-      onsaved(await (zone ? changeZone(zone.id, change) : addZone(change)))
-    } catch (error) {
-      problem = sharingError(error)
-    }
-    busy = false
+    const edited = draft
+    let saved: Zone | undefined
+    if (!edited.form.isChanged) return cancel()
+    await edited.form.save(async () => (saved = await send()), sharingError)
+    if (saved) onsaved(saved)
+  }
+
+  function cancel() {
+    draft.form.discard()
+    onclose()
   }
 </script>
 
@@ -52,7 +60,7 @@
   {/if}
 </p>
 <h1>{zone ? s.editTitle : s.newTitle}</h1>
-<form onsubmit={save} aria-busy={busy} data-tools={draft.tools} data-testid="zone-form">
+<form onsubmit={save} aria-busy={draft.form.isSaving} data-tools={draft.tools} data-testid="zone-form">
   {#if zone && !zone.enabled}<p><b>{s.isOff}</b></p>{/if}
   <p class="dim" role="status">{hint}</p>
   <label>
@@ -61,8 +69,8 @@
   </label>
   <CircleFields {circle} limits={ZONE_RADIUS} isFixed={!!zone?.home} {onchange} />
   <input type="range" {...ZONE_RADIUS} step="10" value={circle.radius} aria-label={s.size} oninput={(e) => onchange({ ...circle, radius: e.currentTarget.valueAsNumber })} />
-  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
-  <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
+  <SaveStatus draft={draft.form} describe={describeFields} onreplace={() => (draft.shape ? draft.replace(draft.shape) : onclose())} />
+  <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={cancel}>{w.cancel}</button></div>
 </form>
 
 <style>

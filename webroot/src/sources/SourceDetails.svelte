@@ -22,7 +22,7 @@
   const isEnded = $derived(source.state === 'ended')
 
   async function saveInterval(select: HTMLSelectElement) {
-    const isSaved = await correct([{ kind: 'set-source', source: source.id, interval: Number(select.value) }], s.intervalSaved)
+    const isSaved = await correct([{ kind: 'set-source', source: source.id, interval: Number(select.value), seen: { interval: source.interval } }], s.intervalSaved)
     if (!isSaved) select.value = String(source.interval)
   }
 

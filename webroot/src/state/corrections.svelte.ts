@@ -1,8 +1,9 @@
-import { ApiError } from '../api/http'
+import { ApiError, EditConflict } from '../api/http'
 import * as api from '../api/lake'
 import type { Correction } from '../api/types'
 import { w } from '../words'
 import { diary } from './diary.svelte'
+import type { FormDraft, Values } from './form-draft.svelte'
 import { lake } from './lake.svelte'
 import { toasts } from './toasts.svelte'
 
@@ -16,31 +17,36 @@ async function shown(): Promise<void> {
   await lake.refresh()
 }
 
-/** Corrects the life of the person, says so, and offers to take it back. Whether it worked. @param onrefused shows invalid input instead of a toast */
-export async function correct(corrections: Correction[], said: string, onrefused?: (error: ApiError) => void): Promise<boolean> {
-  try {
-    const ids = await api.correct(corrections)
-    await shown()
-    toasts.info(said, { label: w.undo, run: () => undo(ids) })
-    return true
-  } catch (e) {
-    if (onrefused && e instanceof ApiError && e.status === 400) onrefused(e)
-    else lake.report(e)
-    return false
-  }
+/** Reports a change that was made without a form. After a conflict, the page shows the new version. */
+function reportFailure(e: unknown): void {
+  if (e instanceof EditConflict) void shown()
+  if (e instanceof ApiError && e.status === 0) toasts.error(w.drafts.notSaved(e.message))
+  lake.report(e)
 }
 
-/** Deletes a note, which erases all its texts. The undo therefore writes the last one again. */
-export async function deleteNote(id: string, note: Correction, said: string): Promise<boolean> {
-  try {
-    const ids = await api.correct([{ ...note, text: '' }])
-    await shown()
-    toasts.info(said, { label: w.undo, run: () => undo(ids, [{ id: id, correction: note }]) })
-    return true
-  } catch (e) {
-    lake.report(e)
-    return false
-  }
+/** Stores corrections, says so, and offers to take them back. Throws if it fails. */
+export async function storeCorrections(corrections: Correction[], said: string, key?: string): Promise<void> {
+  if (!corrections.length) return shown()
+  const ids = await api.correct(corrections, key)
+  await shown()
+  toasts.info(said, { label: w.undo, run: () => undo(ids) })
+}
+
+/** Corrects the life of the person, says so, and offers to take it back. Whether it worked. */
+export async function correct(corrections: Correction[], said: string): Promise<boolean> {
+  return storeCorrections(corrections, said).then(() => true, (e: unknown) => (reportFailure(e), false))
+}
+
+/** Does the same for a form, which shows any failure. @param list is called again after a conflict, and may return none */
+export function saveCorrections<T extends Values>(draft: FormDraft<T>, list: () => Correction[], said: string, explain?: (refusal: ApiError) => string | undefined): Promise<boolean> {
+  return draft.save((key) => storeCorrections(list(), said, key), explain)
+}
+
+/** Deletes a note, which erases all its texts. The undo therefore writes the last one again. Throws if it fails. */
+export async function deleteNote(id: string, note: Correction, said: string): Promise<void> {
+  const ids = await api.correct([{ ...note, text: '', seen: { text: note['text'] } }])
+  await shown()
+  toasts.info(said, { label: w.undo, run: () => undo(ids, [{ id, correction: { ...note, seen: { text: '' } } }]) })
 }
 
 /** Saves many corrections, whose undo takes one request instead of one each. Returns whether it worked. */
@@ -55,7 +61,7 @@ export async function correctBatch(corrections: Correction[], said: string): Pro
     toasts.info(said, { label: w.undo, run: () => void lastUndo.then(run) })
     return true
   } catch (e) {
-    lake.report(e)
+    reportFailure(e)
     return false
   }
 }
@@ -70,7 +76,7 @@ export async function replace(before: Made[], after: Correction[], said: string)
     toasts.info(said, { label: w.undo, run: () => undo(added, before) })
     return true
   } catch (e) {
-    lake.report(e)
+    reportFailure(e)
     return false
   }
 }
@@ -90,7 +96,7 @@ function undo(added: string[], removed: Made[] = [], said = w.undone, remove = a
       toasts.withdraw(said)
       toasts.info(said)
     } catch (e) {
-      lake.report(e)
+      reportFailure(e)
     }
   })
 }
@@ -102,6 +108,6 @@ export async function takeBack(id: string, correction: Correction): Promise<void
     await shown()
     toasts.info(w.undone, { label: w.undo, run: () => undo([], [{ id, correction }], w.redone) })
   } catch (e) {
-    lake.report(e)
+    reportFailure(e)
   }
 }

@@ -1,5 +1,5 @@
 import type { PositionFrame } from '../api/devices'
-import { accountStorage, ApiError, errorText, generations, onStale, secret } from '../api/http'
+import { accountStorage, ApiError, draftStorage, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
 import type { Frame, Session, Summary } from '../api/types'
@@ -104,6 +104,7 @@ class Lake {
     if (relocation.home && this.status === 'signed-out') return
     // Nothing that was loaded for another account may stay in this page.
     if (accountStorage.account !== this.session.account.id) {
+      draftStorage.clear(this.session.account.id)
       accountStorage.switchTo(this.session.account.id)
       return location.reload()
     }
@@ -194,6 +195,8 @@ class Lake {
 
   #endSession(refusal?: string): void {
     this.refusal = refusal
+    // The session goes on once the second factor is set up.
+    if (refusal !== 'second-factor-required') draftStorage.clear()
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined

@@ -1,5 +1,6 @@
 import type { Schemas } from '../schema'
 import { count, distanceText, longDay } from './format'
+import { drafts } from './de-drafts'
 import { edit } from './de-edit'
 import { entries } from './de-entries'
 import { family } from './de-family'
@@ -403,6 +404,7 @@ export const de: Words = {
     all: 'Alle Orte',
   },
   entries,
+  drafts,
   edit,
   search,
   photos,

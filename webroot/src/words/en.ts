@@ -1,5 +1,6 @@
 import type { Schemas } from '../schema'
 import { count, distanceText, longDay } from './format'
+import { drafts } from './en-drafts'
 import { edit } from './en-edit'
 import { entries } from './en-entries'
 import { family } from './en-family'
@@ -400,6 +401,7 @@ export const en = {
     all: 'All places',
   },
   entries,
+  drafts,
   edit,
   search,
   photos,

@@ -6,8 +6,14 @@ package datapunk.lake.bus;
  * @param category who can fix it
  * @param code stable kebab-case code
  * @param detail a sentence for the person who asked, saying what to do next
+ * @param current for a conflict, the stored values as a JSON object; otherwise empty
  */
-public record Fault(Category category, String code, String detail) implements BusMessage {
+public record Fault(Category category, String code, String detail, String current) implements BusMessage {
+
+    /** A fault that is no conflict. */
+    public Fault(Category category, String code, String detail) {
+        this(category, code, detail, "");
+    }
 
     /** Who can fix a fault. */
     public enum Category {

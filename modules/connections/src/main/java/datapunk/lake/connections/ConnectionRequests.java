@@ -6,6 +6,7 @@ import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionSettings.OAuthClient;
 import datapunk.lake.bus.connections.ConnectionStatus;
 import datapunk.lake.bus.connections.ConnectionsApi;
+import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.connections.oauth.TokenStore;
 import datapunk.lake.connections.source.SyncFailure;
 import datapunk.lake.model.Owner;
@@ -73,10 +74,11 @@ final class ConnectionRequests {
                                 .orElse(settings));
         return table.write(sql -> {
             sql.execute("lock_account", owner.shard());
+            Optional<ConnectionStatus> before = Optional.empty();
             if (draft.id().isEmpty()) {
                 requireNew(table.list(sql, owner), settings);
             } else {
-                findExisting(sql, owner, id);
+                before = Optional.of(findExisting(sql, owner, id).status());
             }
             sql.update(
                     "save",
@@ -94,7 +96,9 @@ final class ConnectionRequests {
                     settings.oauth().map(OAuthClient::tenant).orElse(""),
                     secret,
                     table.cipher().readKeyId());
-            return findExisting(sql, owner, id).status();
+            ConnectionStatus saved = findExisting(sql, owner, id).status();
+            before.ifPresent(replaced -> draft.seen().check(RecordJson.write(replaced), RecordJson.write(saved)));
+            return saved;
         });
     }
 

@@ -2,6 +2,7 @@ package datapunk.lake.ingest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
@@ -19,17 +20,19 @@ class LiveDevicesIT extends LiveTestCase {
         Device phone = phone();
         send(lake, phone, TUESDAY, points(0, 120));
         for (boolean own : List.of(true, false, true)) {
-            lake.ask(
+            phone = lake.ask(
                     DeviceApi.CHANGE,
                     new ChangeDevice(
                             phone.owner(),
                             phone.id(),
+                            phone.profile(),
                             new Device.Profile(
                                     "Tablet " + own,
                                     own,
                                     false,
                                     false,
-                                    phone.profile().settings())));
+                                    phone.profile().settings()),
+                            Seen.NOTHING));
             settle(phone);
             assertEquals(own ? "1" : "0", select(phone, "count(*) from stay"));
             assertEquals("Tablet " + own, select(phone, "label from device"));

@@ -237,6 +237,7 @@ paths:
               additionalProperties: false
               properties:
                 displayName: {type: string, maxLength: 64, description: It starts with a letter. An empty string removes it.}
+                seen: {$ref: '#/components/schemas/Seen'}
       responses:
         '200':
           description: The name as it is stored.
@@ -305,7 +306,8 @@ paths:
         many of these from an address or for a name, the response is 429 `rate-limited` with `Retry-After`. While 32
         passwords are waiting to be checked, it is 503 `sign-in-busy`. A member of another shard is forwarded there.
         If the account has a second factor, the right password without `code` gets 401 `second-factor-needed`. A code
-        is refused with 400 `second-factor-malformed`, 403 `second-factor-wrong` or `second-factor-used`, 409
+        is refused with 400 `second-factor-malformed`, 403 `second-factor-wrong`, `second-factor-used` or
+        `recovery-code-used`, 409
         `second-factor-key-missing`, or 429 `second-factor-limited` with `Retry-After`.
       security: []
       requestBody:
@@ -412,8 +414,8 @@ paths:
       x-access: member
       summary: Create a secret for an authenticator app.
       description: >-
-        It counts only once it is confirmed, and replaces any that is not. An account without a password gets 409
-        `password-needed`, and one with a second factor 409 `second-factor-on`.
+        It counts only once it is confirmed, and replaces any that is not. Until then, the same session gets the same
+        secret again. An account without a password gets 409 `password-needed`, and one with a second factor 409 `second-factor-on`.
       responses:
         '200':
           description: The secret. It is only returned here.
@@ -3007,6 +3009,11 @@ paths:
       operationId: correct
       x-access: member
       summary: Add corrections. They apply immediately and survive later imports and undone imports.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: A repeated request with the same key and corrections returns the same IDs and adds nothing, unless it is a deletion.
+          schema: {type: string}
       requestBody:
         required: true
         content:
@@ -7329,6 +7336,7 @@ components:
         lat: {type: number, minimum: -90, maximum: 90}
         radius: {type: integer, minimum: 200, maximum: 5000, description: Metres. A new zone has 200 by default.}
         enabled: {type: boolean}
+        seen: {$ref: '#/components/schemas/Seen'}
     PrivacyZone:
       type: object
       required: [id, name, lon, lat, radius, home, enabled, removable, hidden_area]
@@ -7874,6 +7882,7 @@ components:
       type: object
       description: A circle by `lon` and `lat` or by `place`, or a `geometry`.
       properties:
+        seen: {$ref: '#/components/schemas/Seen'}
         id: {type: string, pattern: '^[a-z0-9-]{1,100}$', description: 'Default: made from the name.'}
         name: {type: string, minLength: 1, maxLength: 100, description: 'Unique. Default: the name of the place.'}
         lon: {type: number}
@@ -8062,6 +8071,38 @@ components:
         status: {type: integer}
         code: {type: string, description: Stable error code in kebab-case.}
         detail: {type: string, description: 'What went wrong and what to do, in English.'}
+        current: {type: object, additionalProperties: true, description: 'With `edit-conflict`, the stored values. See `Seen`.'}
+    Seen:
+      type: object
+      additionalProperties: true
+      description: |
+        The values that a change expects to replace. If a field is stored with neither this value nor the new one, the
+        whole request is refused with 409 `edit-conflict`. Null and the empty string are the same. It can have:
+
+        - Geofence: `name`, `lon`, `lat`, `radius`, `geometry`.
+        - Privacy zone: `name`, `lon`, `lat`, `radius`.
+        - Device: `name`, `mapping`.
+        - Connection: any field that is listed for it.
+        - Display name: `displayName`.
+
+        A correction is compared only with what an earlier one has set, not with imported or detected values:
+
+        - `set-note`: `text`.
+        - `name-place`: `name`, `category`.
+        - `name-trip`, `add-trip`, `rename-album`, `name-document`: `name`.
+        - `set-home`, `dismiss-home`: `homes`, which lists those in these days with `lon`, `lat`, `first_day` and
+          `last_day`. The last day of the present home is empty.
+        - `retime-stay`: `start`, `end`.
+        - `move-stay`, `move-photo`: `lon`, `lat`.
+        - `set-mode`: `mode`, `mode_detail`.
+        - `retime-photo`: `local_time`, without seconds.
+        - `date-document`: `date`.
+        - `link-payment`, `unlink-payment`: `kind`, `link`, `other` and `at` of the latest correction of this link.
+          `transfer` and `refund` count as one link.
+        - `set-birthday`: `birthday`.
+        - `set-source`: `interval`.
+
+        Other kinds ignore it.
     Live:
       type: object
       required: [status]
@@ -9135,6 +9176,7 @@ components:
         - {"kind": "set-mode", "at": "2019-05-07T06:50:00Z", "mode": "bus"}
       required: [kind]
       properties:
+        seen: {$ref: '#/components/schemas/Seen'}
         kind:
           type: string
           enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo, choose-plays, link-person, unlink-person, set-home, dismiss-home, name-trip, add-trip, merge-trips, dismiss-trip, mark-favourite, unmark-favourite, create-album, rename-album, delete-album, add-to-album, remove-from-album, name-document, date-document, set-birthday, set-source, link-payment, unlink-payment]
@@ -9245,6 +9287,7 @@ components:
       required: [kind]
       properties:
         id: {type: string, format: uuid, description: Only for a test. The connection whose secrets are used if none are given.}
+        seen: {$ref: '#/components/schemas/Seen'}
         kind: {$ref: '#/components/schemas/ConnectionKind'}
         name: {type: string, maxLength: 100, description: The default is the user or the host.}
         address:
@@ -9902,6 +9945,7 @@ components:
     DeviceProfile:
       type: object
       properties:
+        seen: {$ref: '#/components/schemas/Seen'}
         name: {type: string, minLength: 1, maxLength: 60}
         app:
           type: string

@@ -3,6 +3,7 @@ package datapunk.lake.bus.connections;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class ConnectionsApi {
             String id, String name, ConnectionSettings.Kind kind, String address, String help, boolean needsOauth) {}
 
     /** The settings of a new connection, or those that replace the settings of an existing one. The ticket of a sign-in may be empty. */
-    public record Draft(Owner owner, Optional<UUID> id, ConnectionSettings settings, String ticket)
+    public record Draft(Owner owner, Optional<UUID> id, ConnectionSettings settings, String ticket, Seen seen)
             implements BusMessage {}
 
     /** Requests a sign-in, or continues one if the ticket is not empty. */

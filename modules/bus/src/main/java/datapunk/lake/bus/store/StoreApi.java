@@ -3,6 +3,7 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.removal.deletion.DeletionApi;
@@ -117,11 +118,23 @@ public final class StoreApi {
         }
     }
 
-    /** Asks to add corrections, all or none. The options apply to a deletion. */
-    public record Correct(Owner owner, List<Correction> corrections, DeletionApi.Options options)
+    /**
+     * Asks to add corrections, all or none. The options apply to a deletion.
+     *
+     * @param seen empty, or for each correction the values that it expects to replace
+     * @param key if not empty, a repeated request with the same key and corrections adds nothing
+     */
+    public record Correct(
+            Owner owner, List<Correction> corrections, DeletionApi.Options options, List<Seen> seen, String key)
             implements BusMessage {
         public Correct {
             corrections = List.copyOf(corrections);
+            seen = List.copyOf(seen);
+        }
+
+        /** Whatever is stored. */
+        public Correct(Owner owner, List<Correction> corrections, DeletionApi.Options options) {
+            this(owner, corrections, options, List.of(), "");
         }
 
         /** With the default options. */

@@ -1,6 +1,7 @@
 package datapunk.lake.store.account;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.CreateAccount;
@@ -13,6 +14,7 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -21,6 +23,7 @@ import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -142,10 +145,19 @@ public final class Accounts {
 
     /** See {@link AccountApi#SET_DISPLAY_NAME}. */
     public Future<AccountApi.DisplayName> setDisplayName(AccountApi.SetDisplayName request) {
-        Tuple values = Tuple.of(request.owner().shard())
-                .addString(request.displayName().orElse(null));
-        return requireRow(write("display_name_set", values))
-                .map(row -> new AccountApi.DisplayName(Optional.ofNullable(row.getString(0))));
+        String wanted = request.displayName().orElse(null);
+        return readProfile(new AccountApi.ReadProfile(request.owner())).compose(profile -> {
+            String read = profile.displayName().orElse("");
+            request.seen().check(JsonObject.of("displayName", read), JsonObject.of("displayName", wanted));
+            Tuple values =
+                    Tuple.of(request.owner().shard(), wanted, request.seen().isEmpty() ? null : read);
+            return requireRow(write("display_name_set", values)).map(row -> {
+                if (!Objects.equals(row.getString(0), wanted)) {
+                    throw Seen.describeConflict(JsonObject.of("displayName", Objects.toString(row.getString(0), "")));
+                }
+                return new AccountApi.DisplayName(request.displayName());
+            });
+        });
     }
 
     /** See {@link AccountApi#SET_CHECKLIST}. */

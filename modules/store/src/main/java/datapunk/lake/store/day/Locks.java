@@ -14,6 +14,7 @@ import java.util.TreeSet;
  */
 public final class Locks {
     private static final String EXCLUSIVE = "select pg_advisory_xact_lock(?, ?)";
+    private static final int CORRECTIONS = 0;
     private static final int DELETIONS = 1;
     private static final int FOLD = 3;
 
@@ -42,6 +43,11 @@ public final class Locks {
     public static void journals(Connection connection, int shard) throws SQLException {
         addition(connection, shard);
         take(connection, shard, FOLD);
+    }
+
+    /** Makes this transaction the only one that adds or takes back corrections. Comes before all other locks. */
+    public static void corrections(Connection connection, int shard) throws SQLException {
+        take(connection, shard, CORRECTIONS);
     }
 
     /** Waits for all additions and keeps off others. Comes before all other locks. */

@@ -64,7 +64,7 @@ public final class GeofenceVerticle extends VerticleBase {
 
     private Future<Geofences> change(ChangeGeofence asked) {
         return edit(asked.owner(), writer -> {
-                    writer.change(asked.id(), asked.draft());
+                    writer.change(asked.id(), asked.draft(), asked.seen());
                     return Done.DONE;
                 })
                 .compose(_ -> rows.read(asked.owner(), asked.id()));

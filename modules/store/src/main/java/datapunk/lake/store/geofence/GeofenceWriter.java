@@ -1,17 +1,25 @@
 package datapunk.lake.store.geofence;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.Geofence.Draft;
 import datapunk.lake.geo.geofence.GeofenceArea;
 import datapunk.lake.geo.geofence.GeofenceShapes;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.export.GeometryJson;
 import datapunk.lake.model.live.Slugs;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.ways.PlaceId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -23,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.Point;
 
 /** Changes the geofences of an account in one transaction. It excludes compaction, which detects the crossings. */
@@ -76,7 +85,7 @@ final class GeofenceWriter {
         return List.copyOf(areas.keySet());
     }
 
-    void change(String id, Draft draft) throws SQLException {
+    void change(String id, Draft draft, Seen seen) throws SQLException {
         Definition former;
         try (var s = statements.prepare("geofence_read", shard, id);
                 var found = s.executeQuery()) {
@@ -86,11 +95,33 @@ final class GeofenceWriter {
             former = new Definition(found.getString(1), Shape.ofEwkb(found.getBytes(2)), found.getDouble(3));
         }
         Definition definition = define(draft, Optional.of(former));
+        if (!seen.isEmpty()) {
+            seen.check(describe(former), describe(definition));
+        }
         GeofenceArea area = write(id, definition);
         if (!definition.shape().equals(former.shape()) || definition.radius() != former.radius()) {
             checkVertices();
             presence.recompute(Map.of(id, area));
         }
+    }
+
+    /** Returns the fields as the API has them. Those of the other kind of shape are null. */
+    private static JsonObject describe(Definition definition) {
+        Geometry geometry = definition.shape().geometry();
+        JsonObject json = JsonObject.of("name", definition.name());
+        if (geometry instanceof Point centre) {
+            return json.put("lon", centre.getX())
+                    .put("lat", centre.getY())
+                    .put("radius", definition.radius())
+                    .putNull("geometry");
+        }
+        var text = new StringWriter();
+        try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
+            GeometryJson.write(out, geometry);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return json.putNull("lon").putNull("lat").putNull("radius").put("geometry", new JsonObject(text.toString()));
     }
 
     void remove(String id) throws SQLException {

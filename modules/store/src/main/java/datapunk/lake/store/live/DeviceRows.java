@@ -208,15 +208,18 @@ public final class DeviceRows {
     }
 
     /** The device in the columns of its table. */
-    static Device device(Row row) {
-        JsonObject json = row.getJsonObject("settings");
+    static MessageSettings readSettings(JsonObject json) {
         Map<String, String> mapping = new HashMap<>();
         json.getJsonObject("mapping").forEach(field -> mapping.put(field.getKey(), (String) field.getValue()));
-        var settings = new MessageSettings(
+        return new MessageSettings(
                 App.of(json.getString("app")).orElse(App.OTHER),
                 SpeedUnit.of(json.getString("speedUnit")),
                 json.getString("secret"),
                 mapping);
+    }
+
+    static Device device(Row row) {
+        MessageSettings settings = readSettings(row.getJsonObject("settings"));
         return new Device(
                 new Owner(row.getInteger("shard_key")),
                 row.getString("id"),

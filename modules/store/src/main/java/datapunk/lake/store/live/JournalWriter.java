@@ -146,8 +146,8 @@ public final class JournalWriter {
 
     Future<Device> change(ChangeDevice asked) {
         int shard = asked.owner().shard();
-        Device.Profile profile = asked.profile();
         return write(asked.owner(), (c, change) -> {
+            Device.Profile profile = ProfileChange.apply(statements(c), asked);
             try (var s = statements(c)
                             .prepare(
                                     "device_change",

@@ -3,6 +3,7 @@ package datapunk.lake.store.share;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.bus.store.share.ZoneApi.Centre;
@@ -11,6 +12,7 @@ import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
 import datapunk.lake.store.query.QuestionHandler;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -65,6 +67,10 @@ public final class ZoneTable {
         if (zone.home() && moved.isPresent()) {
             throw IS_HOME.exception();
         }
+        JsonObject wanted = JsonObject.of("name", fields.name().orElse(zone.name()))
+                .put("radius", fields.radius().orElse(zone.radius()));
+        fields.centre().ifPresent(centre -> wanted.put("lon", centre.lon()).put("lat", centre.lat()));
+        asked.seen().check(describe(zone), wanted);
         return writes.list(
                         "zone_update",
                         row -> row,
@@ -78,8 +84,18 @@ public final class ZoneTable {
                         moved.map(Centre::lat).orElse(null),
                         fields.radius().orElse(null),
                         fields.enabled().orElse(null),
-                        zone.home())
-                .compose(_ -> find(asked.owner(), zone.id()));
+                        zone.home(),
+                        asked.seen().isEmpty() ? null : zone.name())
+                .compose(written -> find(asked.owner(), zone.id()).map(stored -> {
+                    if (written.isEmpty()) {
+                        throw Seen.describeConflict(describe(stored));
+                    }
+                    return stored;
+                }));
+    }
+
+    private static JsonObject describe(PrivacyZone zone) {
+        return JsonObject.of("name", zone.name(), "lon", zone.lon(), "lat", zone.lat(), "radius", zone.radius());
     }
 
     private Future<Done> delete(ZoneApi.DeleteZone asked, PrivacyZone zone) {

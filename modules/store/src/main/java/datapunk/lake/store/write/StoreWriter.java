@@ -53,6 +53,7 @@ import datapunk.lake.store.removal.period.Deletion;
 import datapunk.lake.store.removal.reading.KindRemoval;
 import datapunk.lake.store.removal.traces.UnusedLocalities;
 import datapunk.lake.store.rollup.RollupConsumer;
+import datapunk.lake.store.timeline.CorrectionRequest;
 import datapunk.lake.store.timeline.TimelineConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -283,9 +284,15 @@ public final class StoreWriter implements AutoCloseable {
                     .exception();
         }
         return writeConnections.transaction(c -> {
+            Locks.corrections(c, owner.shard());
+            var request = new CorrectionRequest(c, correct);
+            List<UUID> ids = request.ids();
+            if (request.isStored()) {
+                return new Corrected(ids, Optional.empty(), Optional.empty());
+            }
             List<Correction> anchored =
                     new DocumentEdits(c, owner.shard()).resolve(PhotoAnchors.resolve(c, owner.shard(), corrections));
-            List<UUID> ids = timeline.add(c, owner.shard(), anchored);
+            request.add(anchored);
             return new Corrected(ids, Optional.empty(), follow(c, owner, anchored));
         });
     }
@@ -355,6 +362,7 @@ public final class StoreWriter implements AutoCloseable {
     public Corrected takeBack(StoreApi.TakeBack takeBack) throws SQLException {
         return writeConnections.transaction(c -> {
             int shard = takeBack.owner().shard();
+            Locks.corrections(c, shard);
             var statements = new Statements(c, StoreWriter.class);
             List<UUID> ids = takeBack.isBatch()
                     ? statements.queryList("correction_batch", UUID.class, shard, takeBack.id())

@@ -8,10 +8,12 @@ import datapunk.lake.model.correction.Correction.LifeEdit;
 import datapunk.lake.model.correction.Correction.MergeTrips;
 import datapunk.lake.model.correction.Correction.NameTrip;
 import datapunk.lake.model.correction.Correction.SetHome;
+import datapunk.lake.model.correction.DateRange;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All that the stays and moves of a person add up to.
@@ -43,6 +45,11 @@ public record Life(
     /** The date on which a moment (UTC milliseconds) lies where the person was. */
     public LocalDate dateOf(long moment) {
         return dayOf(moment).date();
+    }
+
+    /** Finds the trip to which a title for these days applies. */
+    public Optional<Trip> findTrip(DateRange period) {
+        return new TripEditor(this).findMain(period);
     }
 
     /** Whether the home, trips or days that an edit is about exist. */

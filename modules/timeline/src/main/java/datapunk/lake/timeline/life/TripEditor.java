@@ -9,6 +9,7 @@ import datapunk.lake.model.correction.DateRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Applies the user's corrections to trips. They find their trips by overlap, because derived dates can shift. */
@@ -58,9 +59,14 @@ final class TripEditor {
                 .toList();
     }
 
+    /** Finds the trip that has most nights of a period. */
+    Optional<Trip> findMain(DateRange period) {
+        return find(period).stream()
+                .max(Comparator.comparingLong(trip -> findDays(trip).countSharedNights(period)));
+    }
+
     private void rename(NameTrip edit) {
-        find(edit.days()).stream()
-                .max(Comparator.comparingLong(trip -> findDays(trip).countSharedNights(edit.days())))
+        findMain(edit.days())
                 .ifPresent(trip -> trips.set(
                         trips.indexOf(trip),
                         new Trip(trip.start(), trip.end(), trip.nights(), trip.stops(), edit.name())));

@@ -3,6 +3,7 @@ package datapunk.lake.web.account;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
@@ -101,11 +102,13 @@ public final class AccountRoutes {
     }
 
     private Future<JsonObject> setDisplayName(RoutingContext ctx) {
-        String typed = BodyFields.read(ctx).allow("displayName").require("displayName", String.class);
+        var body = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(body.json());
+        String typed = body.allow("displayName").require("displayName", String.class);
         Optional<String> name = typed.isBlank() ? Optional.empty() : Optional.of(AccountRequest.parseName(typed));
         return bus.ask(
                         AccountApi.SET_DISPLAY_NAME,
-                        new AccountApi.SetDisplayName(Caller.of(ctx).owner(), name))
+                        new AccountApi.SetDisplayName(Caller.of(ctx).owner(), name, seen))
                 .map(RecordJson::write);
     }
 

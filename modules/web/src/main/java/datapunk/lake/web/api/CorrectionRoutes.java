@@ -2,6 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.search.AnswersApi;
@@ -23,6 +24,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Lets people correct their own life, and take that back. */
@@ -46,13 +48,16 @@ public final class CorrectionRoutes {
 
     private void correct(RoutingContext ctx) {
         List<JsonObject> sent = corrections(ctx);
+        List<Seen> seen = sent.stream().map(Seen::takeFrom).toList();
+        String key = Objects.toString(ctx.request().getHeader("Idempotency-Key"), "");
         List<Correction> corrections = sent.stream().map(CorrectionJson::read).toList();
         DeletionApi.Options options = corrections.getFirst() instanceof Correction.Delete
                 ? DeletionRoutes.options(sent.getFirst())
                 : DeletionApi.Options.DEFAULT;
         checkPayments(Caller.of(ctx), corrections)
                 .compose(_ -> bus.ask(
-                        StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options)))
+                        StoreApi.CORRECT,
+                        new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options, seen, key)))
                 .onSuccess(done -> {
                     ctx.response().setStatusCode(201);
                     if (corrections.getFirst() instanceof Correction.Delete) {

@@ -1,6 +1,7 @@
 package datapunk.lake.web.connections;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.connections.ConnectionSettings;
 import datapunk.lake.bus.connections.ConnectionsApi;
 import datapunk.lake.bus.json.RecordJson;
@@ -64,7 +65,7 @@ public record ConnectionRoutes(Bus bus) {
                 200,
                 bus.ask(
                         ConnectionsApi.TEST,
-                        new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body))));
+                        new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body), Seen.NOTHING)));
     }
 
     private void signIn(RoutingContext ctx) {
@@ -75,7 +76,8 @@ public record ConnectionRoutes(Bus bus) {
 
     private void save(RoutingContext ctx, int status, Optional<UUID> id) {
         var body = BodyFields.read(ctx);
-        var draft = new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body));
+        Seen seen = Seen.takeFrom(body.json());
+        var draft = new ConnectionsApi.Draft(owner(ctx), id, readSettings(body), readTicket(body), seen);
         send(ctx, status, bus.ask(ConnectionsApi.SAVE, draft));
     }
 

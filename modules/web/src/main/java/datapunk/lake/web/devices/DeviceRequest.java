@@ -1,6 +1,7 @@
 package datapunk.lake.web.devices;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
@@ -30,6 +31,8 @@ final class DeviceRequest {
 
     static final List<String> OF_PROFILE =
             List.of("name", "app", "own", "forwards", "friends", "speedUnit", "secret", "mapping");
+    static final List<String> OF_CHANGE =
+            Stream.concat(OF_PROFILE.stream(), Stream.of(Seen.FIELD)).toList();
     static final List<String> OF_KEY = List.of("key", "expires");
     static final List<String> OF_BOTH =
             Stream.concat(OF_PROFILE.stream(), OF_KEY.stream()).toList();
@@ -76,6 +79,10 @@ final class DeviceRequest {
                         body.json().containsKey("speedUnit") ? speedUnit() : settings.speedUnit(),
                         body.json().containsKey("secret") ? secret() : settings.secret(),
                         body.json().containsKey("mapping") ? mapping() : settings.mapping()));
+    }
+
+    Seen takeSeen() {
+        return Seen.takeFrom(body.json());
     }
 
     /** The key that the person brings, or else a new one. */

@@ -2,6 +2,7 @@ package datapunk.lake.web.devices;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.ingest.LiveApi;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.shards.ShardsApi;
@@ -104,10 +105,12 @@ public final class DeviceRoutes {
     }
 
     private Future<JsonObject> change(RoutingContext ctx) {
-        var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_PROFILE);
+        var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_CHANGE);
+        Seen seen = request.takeSeen();
         return status(ctx, id(ctx))
-                .map(before -> request.change(before.device().profile()))
-                .compose(profile -> bus.ask(DeviceApi.CHANGE, new DeviceApi.ChangeDevice(owner(ctx), id(ctx), profile)))
+                .map(status -> status.device().profile())
+                .map(before -> new DeviceApi.ChangeDevice(owner(ctx), id(ctx), before, request.change(before), seen))
+                .compose(change -> bus.ask(DeviceApi.CHANGE, change))
                 .compose(_ -> show(ctx));
     }
 

@@ -4,6 +4,7 @@ import static datapunk.lake.bus.store.geofence.GeoJsonShapes.invalid;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.geofence.GeoJsonShapes;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.Geofence.Draft;
@@ -29,7 +30,7 @@ import org.locationtech.jts.geom.Point;
  *
  * @param isCollection whether it is a GeoJSON FeatureCollection, which may have any number of them
  */
-record GeofenceRequest(List<Draft> drafts, boolean isCollection) {
+record GeofenceRequest(List<Draft> drafts, boolean isCollection, Seen seen) {
     /** The last four are only read, so that a response can be sent back. */
     private static final Set<String> FIELDS =
             Set.of("id", "name", "lon", "lat", "radius", "place", "geometry", "shape", "bbox", "created", "inside");
@@ -40,13 +41,14 @@ record GeofenceRequest(List<Draft> drafts, boolean isCollection) {
     /** Parses a body. It can take a second, so it must not run on an event loop. */
     static GeofenceRequest parse(Buffer body) {
         JsonObject json = decode(body);
+        Seen seen = Seen.takeFrom(json);
         if ("FeatureCollection".equals(json.getValue("type"))) {
-            return new GeofenceRequest(readCollection(json), true);
+            return new GeofenceRequest(readCollection(json), true, seen);
         }
         Draft draft = json.containsKey("type")
                 ? readGeoJson(json, readText(json, "name"), readNumber(json, "radius"))
                 : readFields(json);
-        return new GeofenceRequest(List.of(draft), false);
+        return new GeofenceRequest(List.of(draft), false, seen);
     }
 
     private static JsonObject decode(Buffer body) {

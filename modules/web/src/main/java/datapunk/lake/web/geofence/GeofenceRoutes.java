@@ -107,7 +107,7 @@ public final class GeofenceRoutes {
                 throw GeoJsonShapes.invalid(
                         "Only the name, lon and lat, radius or geometry of one geofence can change.");
             }
-            return bus.ask(GeofenceApi.CHANGE, new GeofenceApi.ChangeGeofence(owner(ctx), id, draft));
+            return bus.ask(GeofenceApi.CHANGE, new GeofenceApi.ChangeGeofence(owner(ctx), id, draft, request.seen()));
         });
         send(ctx, 200, JSON, changed.map(GeofenceRoutes::encodeFirst));
     }

@@ -11,8 +11,9 @@ import java.util.Map;
  * @param status HTTP status
  * @param code stable kebab-case code
  * @param detail a sentence that says what to do next
+ * @param current see {@link Fault#current}
  */
-public record Problem(int status, String code, String detail) {
+public record Problem(int status, String code, String detail, String current) {
     /** Media type of a problem document. */
     public static final String MEDIA_TYPE = "application/problem+json";
 
@@ -36,6 +37,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("second-factor-required", 401),
             Map.entry("second-factor-wrong", 403),
             Map.entry("second-factor-used", 403),
+            Map.entry("recovery-code-used", 403),
             Map.entry("second-factor-on", 409),
             Map.entry("second-factor-off", 409),
             Map.entry("second-factor-not-begun", 409),
@@ -58,6 +60,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("llm-changed", 409),
             Map.entry("llm-key-missing", 409),
             Map.entry("name-taken", 409),
+            Map.entry("edit-conflict", 409),
             Map.entry("account-deleting", 409),
             Map.entry("identity-taken", 409),
             Map.entry("key-taken", 409),
@@ -131,6 +134,11 @@ public record Problem(int status, String code, String detail) {
             Map.entry("tile-server-failed", 502),
             Map.entry("disk-full", 507));
 
+    /** A problem that is no conflict. */
+    public Problem(int status, String code, String detail) {
+        this(status, code, detail, "");
+    }
+
     /** The problem document of a fault. */
     public static Problem of(Fault fault) {
         Integer known = STATUS.get(fault.code());
@@ -142,7 +150,7 @@ public record Problem(int status, String code, String detail) {
                     case LAKE -> 500;
                     case CAPACITY, OUTSIDE -> 503;
                 };
-        return new Problem(status, fault.code(), fault.detail());
+        return new Problem(status, fault.code(), fault.detail(), fault.current());
     }
 
     /** Whether the same request may succeed a little later. */
@@ -152,11 +160,12 @@ public record Problem(int status, String code, String detail) {
 
     /** The document as JSON. */
     public JsonObject json() {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("type", "about:blank")
                 .put("title", HttpResponseStatus.valueOf(status).reasonPhrase())
                 .put("status", status)
                 .put("code", code)
                 .put("detail", detail);
+        return current.isEmpty() ? json : json.put("current", new JsonObject(current));
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.web.share;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi;
@@ -41,7 +42,7 @@ public final class ZoneRoutes {
     }
 
     private void create(RoutingContext ctx) {
-        ZoneApi.ZoneFields fields = parse(ctx);
+        ZoneApi.ZoneFields fields = parse(BodyFields.read(ctx));
         if (fields.name().orElse("").isEmpty() || fields.centre().isEmpty()) {
             throw BodyFields.malformed("A privacy zone needs a name, lon and lat.");
         }
@@ -51,7 +52,9 @@ public final class ZoneRoutes {
 
     private void update(RoutingContext ctx) {
         UUID id = Params.readId(ctx, ZoneApi.UNKNOWN::exception);
-        var request = new ZoneApi.UpdateZone(Caller.of(ctx).owner(), id, parse(ctx));
+        var body = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(body.json());
+        var request = new ZoneApi.UpdateZone(Caller.of(ctx).owner(), id, parse(body), seen);
         Responses.reply(ctx, bus.ask(ZoneApi.UPDATE, request).map(RecordJson::write));
     }
 
@@ -61,8 +64,8 @@ public final class ZoneRoutes {
                 .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);
     }
 
-    private static ZoneApi.ZoneFields parse(RoutingContext ctx) {
-        var body = BodyFields.read(ctx).allow("name", "lon", "lat", "radius", "enabled");
+    private static ZoneApi.ZoneFields parse(BodyFields body) {
+        body.allow("name", "lon", "lat", "radius", "enabled");
         Optional<Double> lon = findDegrees(body, "lon", 180);
         Optional<Double> lat = findDegrees(body, "lat", 90);
         if (lon.isPresent() != lat.isPresent()) {

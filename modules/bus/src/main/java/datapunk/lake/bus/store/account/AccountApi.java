@@ -4,6 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.ListAccounts;
@@ -143,7 +144,7 @@ public final class AccountApi {
     public record SetChecklist(Owner owner, boolean dismissed) implements BusMessage {}
 
     /** Asks to set a display name, or to remove it if it is empty. */
-    public record SetDisplayName(Owner owner, Optional<String> displayName) implements BusMessage {}
+    public record SetDisplayName(Owner owner, Optional<String> displayName, Seen seen) implements BusMessage {}
 
     /** Asks for a new member. */
     public record AddMember(String name) implements BusMessage {}

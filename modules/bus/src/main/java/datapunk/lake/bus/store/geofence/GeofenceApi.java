@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.geofence;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class GeofenceApi {
     public record ListGeofences(Owner owner, Optional<String> id) implements BusMessage {}
 
     /** Asks to change a geofence. */
-    public record ChangeGeofence(Owner owner, String id, Geofence.Draft draft) implements BusMessage {}
+    public record ChangeGeofence(Owner owner, String id, Geofence.Draft draft, Seen seen) implements BusMessage {}
 
     /** Asks to remove a geofence. */
     public record RemoveGeofence(Owner owner, String id) implements BusMessage {}

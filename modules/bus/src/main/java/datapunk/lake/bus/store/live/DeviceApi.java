@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.live;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.StoreWriteApi.Undone;
 import datapunk.lake.model.Owner;
@@ -75,8 +76,9 @@ public final class DeviceApi {
     public record TaggedDevice(Owner owner, Optional<String> gateway, String tag, Device.Profile profile)
             implements BusMessage {}
 
-    /** Asks to replace a profile. */
-    public record ChangeDevice(Owner owner, String id, Device.Profile profile) implements BusMessage {}
+    /** Asks to change the fields in which a profile differs from the one that was read before. */
+    public record ChangeDevice(Owner owner, String id, Device.Profile before, Device.Profile profile, Seen seen)
+            implements BusMessage {}
 
     /** Asks to replace a key. @param key empty to revoke it */
     public record SetKey(Owner owner, String id, Optional<Key> key) implements BusMessage {}

@@ -4,6 +4,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class ZoneApi {
     public record CreateZone(Owner owner, ZoneFields fields, boolean home) implements BusMessage {}
 
     /** Asks to change a zone. */
-    public record UpdateZone(Owner owner, UUID id, ZoneFields fields) implements BusMessage {}
+    public record UpdateZone(Owner owner, UUID id, ZoneFields fields, Seen seen) implements BusMessage {}
 
     /** Asks to delete a zone. */
     public record DeleteZone(Owner owner, UUID id) implements BusMessage {}

@@ -1,0 +1,18 @@
+export const drafts: typeof import('./en-drafts').drafts = {
+  restored: 'Dieser Entwurf ist noch nicht gespeichert.',
+  kept: 'Der Entwurf bleibt erhalten. Öffne das Formular wieder, um weiterzumachen.',
+  discard: 'Entwurf verwerfen',
+  storageFull: 'Der Browser hat keinen Platz für diesen Entwurf. Speichere ihn, bevor du die Seite verlässt.',
+  notSaved: (reason) => `Nicht gespeichert. ${reason}`,
+  changedElsewhere: 'Nicht gespeichert, weil das inzwischen woanders geändert wurde. Prüfe die neue Fassung und versuche es noch einmal.',
+  conflict: 'Nicht gespeichert, weil das inzwischen woanders geändert wurde. Wähle eine Fassung oder bearbeite zuerst deine.',
+  theirs: 'Gespeicherte Fassung',
+  mine: 'Deine Fassung',
+  empty: 'Leer',
+  combine: 'Beide zusammenführen',
+  saveMine: 'Durch meine ersetzen',
+  takeTheirs: 'Gespeicherte behalten',
+  otherLink: 'Eine andere Verknüpfung',
+  noteFor: (day) => `Notiz für ${day}`,
+  vertices: (count) => `Polygon mit ${count} Ecken`,
+}
