@@ -1,5 +1,6 @@
 <script lang="ts">
   import { type Account, addMember, deleteMember, type Home, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
+  import { command } from '../api/command'
   import { ApiError, errorText } from '../api/http'
   import { shardStatus } from '../api/shards'
   import { clock, recentDay } from '../words/format'
@@ -115,7 +116,8 @@
           <div class="card" role="group" aria-label={s.link} tabindex="-1" {@attach (card) => card.focus()} data-testid="invitation">
             <p><b>{s.send(invited.account.name)}</b> {s.once}</p>
             <dl><CopyValue label={s.link} value={link.url} /></dl>
-            {#if link.isLocal}<p class="dim">{s.onlyHere}</p>{/if}
+            {#if link.isLocal}<p class="dim">{s.onlyHere}</p>
+            {:else if invited.invitation.reach === 'network' && link.url.startsWith('https:')}<p class="dim">{s.ownCertificate(command('link'))}</p>{/if}
             <p><button class="button" onclick={dismiss}>{s.done}</button></p>
           </div>
         {/if}

@@ -39,6 +39,7 @@ export const accounts: typeof en = {
   once: 'Er gilt nur einmal und wird nicht noch einmal angezeigt.',
   link: 'Einladungslink',
   onlyHere: 'Dieser Link funktioniert nur auf dem Server selbst. Setze lake.host oder lake.url, um den Lake von anderen Geräten zu erreichen.',
+  ownCertificate: (command) => `Der Browser des Mitglieds warnt einmal vor dem eigenen Zertifikat des Lakes. Gib auch dessen Fingerabdruck weiter, den „${command}“ ausgibt.`,
   done: 'Fertig',
   signsInAs: 'Anmeldename:',
   displayName: {

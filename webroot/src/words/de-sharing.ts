@@ -59,12 +59,12 @@ export const sharing: typeof en = {
     allHidden: 'Es gibt nichts zu zeigen: Alles an diesen Tagen liegt in deinen Privatzonen.',
     ongoing: 'Diese Tage sind noch nicht vorbei. Standorte, die du später aufzeichnest, erscheinen ebenfalls im Link.',
     noPosition: 'Besucher würden gerade keinen Standort sehen: Der letzte ist zu alt, liegt in einer Privatzone oder an einem verborgenen Ort.',
-    noZone: 'Keine Privatzone ist eingeschaltet. Ein Link verbirgt deshalb nur Orte, an denen du mindestens fünfmal übernachtet hast.',
+    noZone: 'Keine Privatzone ist eingeschaltet. Ein Link kann deshalb verraten, wo du wohnst.',
     editZones: 'Privatzonen bearbeiten',
   },
   reach: {
     machine: (isOpen, command) => `Niemand sonst kann den Link öffnen, weil dieser Server nur lokale Verbindungen annimmt. Starte ihn mit *LAKE_HOST=0.0.0.0 ${command}* neu${isOpen ? ' (dann ist eine Anmeldung nötig)' : ''} oder setze *lake.url* auf seine öffentliche Adresse.`,
-    network: 'Der Link funktioniert nur in deinem lokalen Netzwerk. Für alle anderen braucht dieser Server eine öffentliche Adresse, die du als *lake.url* festlegst.',
+    network: 'Der Link funktioniert nur in deinem lokalen Netzwerk, und Browser warnen eventuell vor dem eigenen Zertifikat des Lakes. Für alle anderen braucht dieser Server eine öffentliche Adresse, die du als *lake.url* festlegst.',
   },
   places: {
     shown: (n, all) => `Für Besucher sichtbare Orte: ${count(n)} von ${count(all)}`,

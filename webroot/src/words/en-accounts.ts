@@ -40,6 +40,7 @@ export const accounts = {
   once: 'It works once and will not be shown again.',
   link: 'Invitation link',
   onlyHere: 'This link works only on the server’s own computer. Set lake.host or lake.url to reach the lake from other devices.',
+  ownCertificate: (command: string) => `The member’s browser will warn once of the lake’s own certificate. Pass on its fingerprint too, which “${command}” prints.`,
   done: 'Done',
   signsInAs: 'Sign-in name:',
   displayName: {

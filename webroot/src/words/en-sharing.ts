@@ -56,12 +56,12 @@ export const sharing = {
     allHidden: 'There is nothing to show: everything on these days is inside your privacy zones.',
     ongoing: 'These days are not over. Locations that you record later appear in the link too.',
     noPosition: 'Visitors would see no position right now: the latest one is not recent enough, inside a privacy zone, or at a hidden place.',
-    noZone: 'No privacy zone is turned on, so a link hides only the places where you have slept at least five nights.',
+    noZone: 'No privacy zone is turned on, so a link can reveal where you live.',
     editZones: 'Edit privacy zones',
   },
   reach: {
     machine: (isOpen: boolean, command: string) => `Nobody else can open the link, because this server accepts only local connections. Restart it with *LAKE_HOST=0.0.0.0 ${command}*${isOpen ? ' (sign-in will then be required)' : ''}, or set *lake.url* to its public address.`,
-    network: 'The link works only on your local network. For anyone else, this server needs a public address, which you set as *lake.url*.',
+    network: 'The link works only on your local network, and browsers may warn of the lake’s own certificate. For anyone else, this server needs a public address, which you set as *lake.url*.',
   },
   places: {
     shown: (n: number, all: number) => `Places that visitors see: ${count(n)} of ${count(all)}`,

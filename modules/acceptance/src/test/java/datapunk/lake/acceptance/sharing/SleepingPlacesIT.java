@@ -13,6 +13,7 @@ import datapunk.lake.acceptance.support.GeofenceAccount;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.ShareLink;
+import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,7 @@ class SleepingPlacesIT {
             assertFalse(shows(early, PARTNER), "an existing link");
             assertTrue(shows(shareDay(17), HOTEL), "a holiday that is over");
             checkTheChoiceOfTheOwner();
+            checkAnAlbum();
 
             live(70, 80, _ -> NEW_HOME);
             ShareLink afterTheMove = shareDay(78);
@@ -87,18 +89,38 @@ class SleepingPlacesIT {
                 problem(400, owner.send("POST", "/api/shares", "{'live':true,'shown_places':['zzzzzzzzz']}")));
     }
 
+    private void checkAnAlbum() throws IOException {
+        Path album = Files.createDirectories(folder.resolve("photos/March"));
+        Files.writeString(album.resolve("metadata.json"), "{\"albumData\":{\"title\":\"March\"}}");
+        Files.write(
+                album.resolve("work.jpg"), TestPhoto.at("2021-03-13T12:00:00Z").bytes());
+        Files.write(
+                album.resolve("partner.jpg"),
+                TestPhoto.at("2021-03-13T22:00:00Z").bytes());
+        lake.load(album.getParent());
+
+        assertEquals(1, ShareLink.create(owner, "{'album':'March'}").created().getInteger("photos"));
+        assertEquals(
+                2,
+                createShowing("'album':'March'").view().getJsonArray("photos").size());
+    }
+
+    /** Creates a link that shows the first place which its preview offers. */
+    private ShareLink createShowing(String content) {
+        JsonObject place = json(200, owner.send("POST", "/api/shares/preview", "{" + content + "}"))
+                .getJsonObject("choices")
+                .getJsonArray("places")
+                .getJsonObject(0);
+        return ShareLink.create(owner, "{" + content + ",'shown_places':['" + place.getString("id") + "']}");
+    }
+
     private void checkALiveLink() {
         ShareLink link = ShareLink.create(owner, "{'live':true}");
         owner.report(owner.addDevice("Phone", true), List.of(GeofenceAccount.point(Instant.now(), PARTNER, LAT, 10)));
         owner.get("/api/geofences"); // waits for compaction
-        JsonObject place = json(200, owner.send("POST", "/api/shares/preview", "{'live':true}"))
-                .getJsonObject("choices")
-                .getJsonArray("places")
-                .getJsonObject(0);
 
         assertNull(link.view().getValue("position"));
-        String showing = "{'live':true,'shown_places':['" + place.getString("id") + "']}";
-        assertTrue(shows(ShareLink.create(owner, showing), PARTNER));
+        assertTrue(shows(createShowing("'live':true"), PARTNER));
     }
 
     /** Imports days that are spent at work from nine to five, and then where the night is. */

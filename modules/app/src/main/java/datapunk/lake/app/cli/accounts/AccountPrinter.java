@@ -138,6 +138,11 @@ final class AccountPrinter {
         } else {
             out.qrCode(invitation.getString("url"));
         }
+        if (invitation.getString("reach").equals("network")
+                && invitation.getString("url").startsWith("https:")) {
+            out.say("The browser will warn once of the lake's own certificate. Pass on the fingerprint from: "
+                    + CommandName.with("link"));
+        }
         if (response.getJsonObject("account").getString("state").equals("disabled")) {
             out.say("The account is disabled, so the link works only after: " + enableCommand(response));
         }

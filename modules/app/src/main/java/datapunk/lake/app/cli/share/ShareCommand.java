@@ -170,7 +170,7 @@ public final class ShareCommand implements Runnable {
                     }
                     if (EditClient.objects(client.listZones().getJsonArray("zones"))
                             .noneMatch(zone -> zone.getBoolean("enabled"))) {
-                        System.err.println("No privacy zone is on, so only places where you often sleep are hidden. "
+                        System.err.println("No privacy zone is on, so a link can reveal where you live. "
                                 + ShareText.suggestZone());
                     }
                     if (link.hasPassword && !link.isDryRun) {
