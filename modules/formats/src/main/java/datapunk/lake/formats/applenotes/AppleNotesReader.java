@@ -53,7 +53,7 @@ public final class AppleNotesReader implements FormatReader {
 
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     /** The name decides only for files without a schema, and where the schema is cut off or far into the file. */

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.applenotes;
 
+import datapunk.lake.formats.documents.PasswordTables;
 import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ final class NoteTable {
         uuids = table.list(6);
     }
 
-    /** Returns a line for each row that has text, with a bar between its cells. */
+    /** Returns a line for each row that has text, with a bar between its cells. A table of passwords is left out. */
     String toText(CellFormatter formatter) throws DataFormatException {
         Map<String, ProtoMessage> root = findRoot();
         Map<ByteBuffer, Integer> rows = readOrder(require(root, "crRows"));
@@ -68,8 +69,12 @@ final class NoteTable {
                 }
             }
         }
+        return PasswordTables.isInSheet(join(lines, "\t")) ? PasswordTables.MASK : join(lines, " | ");
+    }
+
+    private static String join(Map<Integer, Map<Integer, String>> lines, String separator) {
         return lines.values().stream()
-                .map(line -> String.join(" | ", line.values()))
+                .map(line -> String.join(separator, line.values()))
                 .collect(Collectors.joining("\n"));
     }
 

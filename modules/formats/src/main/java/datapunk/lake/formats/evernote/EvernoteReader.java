@@ -44,7 +44,7 @@ public final class EvernoteReader implements ContainerReader {
     /** Version 2 ends unclosed CDATA with its note. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override

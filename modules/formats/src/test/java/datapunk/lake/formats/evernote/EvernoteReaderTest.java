@@ -91,6 +91,17 @@ final class EvernoteReaderTest {
     }
 
     @Test
+    void aTableOfPasswordsIsLeftOut() {
+        CollectingSink sink = read(wrap("""
+                <note><title>Logins</title><content><![CDATA[<en-note><div>Ours</div><table>
+                <tr><td><div>Site</div></td><td><div>Username</div></td><td><div>Password</div></td></tr>
+                <tr><td><a href="https://shop.example">Shop</a></td><td>ida</td><td>Tr0ub4dor</td></tr></table>
+                <table><tr><td>Milk</td></tr></table></en-note>]]></content></note>"""));
+
+        assertEquals(List.of("Logins|Ours\nMilk"), listTexts(sink));
+    }
+
+    @Test
     void encryptedTextIsLeftOutAndReported() {
         CollectingSink sink = read(SAMPLE);
         CollectingSink whole =

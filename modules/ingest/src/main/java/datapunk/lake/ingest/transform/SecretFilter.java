@@ -1,5 +1,7 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.formats.documents.PasswordTables;
 import datapunk.lake.bus.ingest.IngestApi.TextRange;
 import datapunk.lake.bus.ingest.IngestApi.TitledText;
 import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
@@ -21,7 +23,7 @@ import java.util.Optional;
  */
 public final class SecretFilter {
     /** Raised when the rules change, so that the lake masks what it has stored and reads the files again. */
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
 
     private final boolean enabled;
     private long masked;
@@ -96,7 +98,7 @@ public final class SecretFilter {
         if (!enabled) {
             return r;
         }
-        Texts texts = without(r.texts());
+        Texts texts = without(r.kind(), r.texts());
         String attributes = counted(r.attributes(), SecretMask.json(r.attributes()));
         return texts.equals(r.texts()) && attributes.equals(r.attributes())
                 ? r
@@ -106,7 +108,7 @@ public final class SecretFilter {
 
     /** A stored item without its secrets, unless it has none. */
     public static Optional<Item> maskStored(Item item) {
-        Texts texts = new SecretFilter(true).without(item.texts());
+        Texts texts = new SecretFilter(true).without(item.kind(), item.texts());
         String attributes = SecretMask.json(item.attributes());
         if (texts.equals(item.texts()) && attributes.equals(item.attributes())) {
             return Optional.empty();
@@ -124,9 +126,10 @@ public final class SecretFilter {
                 item.position()));
     }
 
-    private Texts without(Texts texts) {
+    private Texts without(ObservationKind kind, Texts texts) {
         String title = text(texts.title());
-        String body = counted(texts.body(), SecretMask.body(texts.title(), texts.body()));
+        String stated = kind == ObservationKind.NOTE ? PasswordTables.remove(texts.body()) : texts.body();
+        String body = counted(texts.body(), SecretMask.body(texts.title(), stated));
         List<String> links = texts(texts.links());
         boolean same = title.equals(texts.title()) && body.equals(texts.body()) && links.equals(texts.links());
         return same ? texts : new Texts(title, body, texts.people(), links, texts.media());

@@ -3,7 +3,7 @@ package datapunk.lake.ingest.transform;
 import datapunk.lake.ingest.transform.SecretNames.Secret;
 
 /**
- * Replaces passwords, tokens, cookies, keys and numbers of cards in a text by {@code •••}, and IBANs by {@code
+ * Replaces passwords, tokens, cookies, keys and numbers of cards in a text by {@code •••}, and numbers of accounts by {@code
  * •••6890}. A secret is known by its name ({@code password: …}, {@code ?token=…}), by its form ({@code ghp_…}) or by its check digit. It
  * takes one pass, which looks closer only where a word begins and at each {@code :} and {@code =}.
  */
@@ -107,7 +107,7 @@ final class SecretMask {
             if (next > i) {
                 digit = false;
             } else if (letter || digit) {
-                next = inWord ? i : digit ? card(i) : word(i);
+                next = inWord ? i : digit ? number(i) : word(i);
             } else if (c == ':' || c == '=' || c == '>') {
                 next = sign(c, i);
             } else if (c == '?' || c == '/' && i > begin && Character.isLetter(in.charAt(i - 1))) {
@@ -298,6 +298,11 @@ final class SecretMask {
             case DIGITS -> digits == to - from && digits >= 3 && digits <= 8;
             case CODE -> false;
         };
+    }
+
+    private int number(int from) {
+        int card = card(from);
+        return card > from ? card : LabelledAccount.mask(in, from, end, masks);
     }
 
     /** Looks at the begin of a number. @return the end of a card's number that begins there, or the begin */

@@ -3,6 +3,9 @@ package datapunk.lake.ingest.transform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Feed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +71,7 @@ class SecretMaskTest {
     @Test
     void aTextFullOfWordsForSecretsIsReadOnce() throws ReflectiveOperationException {
         for (String word :
-                List.of("pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.")) {
+                List.of("pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.", "account no 1 ")) {
             MaskingSteps.assertLinear(word);
         }
     }
@@ -160,6 +163,33 @@ class SecretMaskTest {
         assertJson(
                 "{'note':'to\\n•••4300','accountId':'•••6819'}",
                 "{'note':'to\\nNL91ABNA0417164300','accountId':'GB29NWBK60161331926819'}");
+    }
+
+    @Test
+    void aLabelledAccountNumberKeepsItsLastFourDigits() {
+        for (String label : List.of(
+                "account number ", "Your Account Number is ", "Account no.: ", "Acct #", "A/C No ", "Acc. no. ",
+                "Sort code 12-34-56, account ", "Account number\n", "Account number | ", "Kontonummer: ", "Konto-Nr. ",
+                "Kto.-Nr.:", "Kto. ", "Girokonto ", "Die Kontonummer lautet ", "Numéro de compte : ", "N° de compte ",
+                "Número de cuenta: ", "Numero di conto ", "Rekeningnummer ")) {
+            assertText(label + "•••9911 12.50", label + "55779911 12.50");
+        }
+        assertText("Account number: •••9911 12.50", "Account number: 5577 9911 12.50");
+        assertText("Sort code and account number: •••9911.", "Sort code and account number: 12-34-56 / 55779911.");
+        assertJson("{'accountNumber':'•••9911'}", "{'accountNumber':'55779911'}");
+        assertLeft("Take into account 2019-2020, and the account 1234567.89 in all");
+        assertLeft("Account number\n2024-03-01");
+        assertLeft("Account number 4 has order number 55779911");
+        assertLeft("https://shop.example/account/55779911?account=55779911");
+    }
+
+    @Test
+    void aNoteLosesItsTableOfPasswords() {
+        ItemRecord note = ItemRecord.of(Feed.measured("keep"), ObservationKind.NOTE, 0)
+                .body("Logins\nSite | Username | Password\nshop.example | ida | Tr0ub4dor")
+                .build();
+
+        assertEquals("Logins\n•••", new SecretFilter(true).without(note).texts().body());
     }
 
     @Test
