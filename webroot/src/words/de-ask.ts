@@ -71,7 +71,7 @@ export const ask: typeof en = {
     sentItems: [
       'deine Frage mit den früheren Fragen des Gesprächs und den Antworten des Modells',
       'das heutige Datum, deine Zeitzone und die ausgewählten Datenarten mit ihrem ersten und letzten Datum',
-      'alles, was das Modell in diesen Datenarten nachschlägt',
+      'alles, was das Modell in diesen Datenarten nachschlägt, wie unten aufgeführt, auch Namen und Worte anderer Menschen',
     ],
     limits: 'Texte werden nicht geschwärzt, eine E-Mail kann also einen Ort verraten. Das Modell kann nichts ändern. Der Lake speichert keine Gespräche, und das Audit-Protokoll nennt jedes aufgerufene Werkzeug.',
     allow: 'Erlauben',

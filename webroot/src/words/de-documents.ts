@@ -57,6 +57,7 @@ export const documents: typeof en = {
     unsupported: 'Das Format dieser Datei kann nicht gelesen werden.',
     secret: 'Die Datei enthält Passwörter oder Schlüssel. Ihr Text wird daher ausgelassen.',
     'needs-poppler': 'Installiere für Text und Vorschau von PDFs poppler-utils und poppler-data auf dem Server und starte Datapunk Lake neu.',
+    'left-out': 'Die Datei ist ein Kontoauszug, und ihr Import lässt Zahlungen aus. Ihr Text wird daher ausgelassen.',
     'needs-catdoc': 'Installiere für ältere Office-Dateien catdoc auf dem Server und starte Datapunk Lake neu.',
     unavailable: 'Die Datei wurde verschoben, nicht aufbewahrt oder noch nicht aus ihrem Archiv kopiert.',
   },

@@ -21,7 +21,7 @@ export const placeNames: typeof en = {
   noMap: 'Mit einer Straßenkarte kannst du aus den Geschäften und Restaurants in der Nähe wählen.',
   offer: 'Mit einer Straßenkarte werden Orte ohne Namen nach ihrer Straße benannt.',
   askAdministrator: 'Bitte den Administrator, eine hinzuzufügen.',
-  consent: (host) => `Orte ohne Namen können nach ihrer Straße benannt werden. ${host} erfährt dann, wo jeder von ihnen liegt: meist auf etwa 2 km genau, manchmal auf 200 m.`,
+  consent: (host) => `Orte ohne Namen können nach ihrer Straße benannt werden. ${host} erfährt dann die IP-Adresse deines Lakes und wo jeder dieser Orte liegt: meist auf etwa 2 km genau, manchmal auf 200 m. Dazu können dein Zuhause gehören und jeder neue Ort bald nach deinem Besuch.`,
   allow: 'Straßen nachschlagen',
   allowed: (host) => `Die Straßen deiner Orte werden bei ${host} nachgeschlagen.`,
   stop: 'Nicht mehr nachschlagen',

@@ -71,7 +71,7 @@ export const ask = {
     sentItems: [
       'your question, with the earlier questions of the conversation and the model’s replies',
       'today’s date, your time zone, and the data types you select with their first and last dates',
-      'whatever the model looks up in these data types',
+      'whatever the model looks up in these data types, as listed below, including the names and words of other people',
     ],
     limits: 'Texts are not redacted, so an email can reveal a place. The model cannot change anything. The lake stores no conversations, and the audit log names each tool that was called.',
     allow: 'Allow',

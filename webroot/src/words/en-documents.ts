@@ -56,6 +56,7 @@ export const documents = {
     unsupported: 'The format of this file cannot be read.',
     secret: 'The file holds passwords or keys, so its text is left out.',
     'needs-poppler': 'To read and preview PDFs, install poppler-utils and poppler-data on the server and restart the lake.',
+    'left-out': 'The file is a bank statement, and its import leaves out payments. Its text is left out too.',
     'needs-catdoc': 'To read older Office files, install catdoc on the server and restart the lake.',
     unavailable: 'The file was moved or not kept, or has not been copied out of its archive yet.',
   },

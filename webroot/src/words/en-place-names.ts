@@ -17,7 +17,7 @@ export const placeNames = {
   noMap: 'With a street map, you can choose from the shops and restaurants nearby.',
   offer: 'With a street map, places without a name are labelled by their street.',
   askAdministrator: 'Ask the administrator to add one.',
-  consent: (host: string) => `Places without a name can be labelled by their street. ${host} then learns where each of them is, usually to about 2 km and sometimes to 200 m.`,
+  consent: (host: string) => `Places without a name can be labelled by their street. ${host} then learns your lake’s IP address and where each of them is, usually to about 2 km and sometimes to 200 m. That can include your home, and each new place soon after your visit.`,
   allow: 'Look up streets',
   allowed: (host: string) => `The streets of your places are looked up on ${host}.`,
   stop: 'Stop looking up streets',

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
  * @param options how the user wants it read; see {@link FormatReader#options}
  * @param archive file name of the innermost archive around it, or empty
  * @param workspace temporary folders, and the bytes of its siblings
+ * @param mayBeStatement whether it is a table that the lake would propose to read as a bank statement
  */
 public record Content(
         InputStream bytes,
@@ -25,7 +26,8 @@ public record Content(
         boolean isAlone,
         ReadOptions options,
         String archive,
-        Workspace workspace) {
+        Workspace workspace,
+        boolean mayBeStatement) {
 
     /** A content outside of archives. */
     public Content(
@@ -35,7 +37,7 @@ public record Content(
             Predicate<String> siblings,
             boolean isAlone,
             ReadOptions options) {
-        this(bytes, size, path, siblings, isAlone, options, "", Workspace.ALONE);
+        this(bytes, size, path, siblings, isAlone, options, "", Workspace.ALONE, false);
     }
 
     /** A content without read options. */
@@ -55,12 +57,17 @@ public record Content(
 
     /** The same content from another stream. */
     public Content from(InputStream other) {
-        return new Content(other, size, path, siblings, isAlone, options, archive, workspace);
+        return new Content(other, size, path, siblings, isAlone, options, archive, workspace, mayBeStatement);
     }
 
     /** The same content with other read options. */
     public Content with(ReadOptions other) {
-        return new Content(bytes, size, path, siblings, isAlone, other, archive, workspace);
+        return new Content(bytes, size, path, siblings, isAlone, other, archive, workspace, mayBeStatement);
+    }
+
+    /** The same content as a table that may be a statement, or as none. */
+    public Content asPossibleStatement(boolean isPossible) {
+        return new Content(bytes, size, path, siblings, isAlone, options, archive, workspace, isPossible);
     }
 
     /** The same content as a part of an export. */
@@ -73,7 +80,8 @@ public record Content(
                 isAlone,
                 options,
                 archive,
-                new Workspace(workspace.temporary(), workspace.files(), export, workspace.file()));
+                new Workspace(workspace.temporary(), workspace.files(), export, workspace.file()),
+                mayBeStatement);
     }
 
     /** The name of its file, without folders. */

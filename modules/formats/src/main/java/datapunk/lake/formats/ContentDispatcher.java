@@ -159,7 +159,8 @@ final class ContentDispatcher {
                 !level.isAmongOthers(),
                 ReadOptions.NONE,
                 archiveName(path),
-                new Workspace(temporary, level.siblingOpener(inside), ExportFiles.NONE, file));
+                new Workspace(temporary, level.siblingOpener(inside), ExportFiles.NONE, file),
+                reader.isLastResort() && readers.mayBeStatement(path, in.head()));
         Optional<WholeFolder> folder = level.folder(reader, readers.version(reader), path, visitor);
         if (folder.isPresent()) {
             ReadOptions options = visitor.options(folder.get().info());

@@ -62,6 +62,18 @@ public final class FormatReaders {
                 && readers.stream().noneMatch(reader -> reader.isMeantFor(head)));
     }
 
+    /** Whether a file is a table that the lake would propose to read as a bank statement. */
+    public boolean mayBeStatement(String path, ContentHead head) {
+        return StatementTables.hasTableName(path) && findProposal(head).isPresent();
+    }
+
+    Optional<MappedTableReader.TableOutline> findProposal(ContentHead head) {
+        return all.stream()
+                .filter(MappedTableReader.class::isInstance)
+                .flatMap(mapped -> ((MappedTableReader) mapped).outline(head, List.of()).stream())
+                .findFirst();
+    }
+
     /** See {@link FormatReader#whatIsMissing}. */
     Optional<String> describeMissing(ContentHead head) {
         return readers.stream()

@@ -17,11 +17,13 @@ final class StatementTables {
 
     private static final int MAX_PROPOSALS = 50;
 
+    private final FormatReaders all;
     private final List<MappedTableReader> readers;
     private final ContentVisitor visitor;
     private int proposals;
 
     StatementTables(FormatReaders all, ContentVisitor visitor) {
+        this.all = all;
         this.readers = all.all().stream()
                 .filter(MappedTableReader.class::isInstance)
                 .map(MappedTableReader.class::cast)
@@ -57,7 +59,7 @@ final class StatementTables {
         if (proposals == MAX_PROPOSALS || !(isTrack || (reader.isLastResort() && hasTableName(path)))) {
             return false;
         }
-        Optional<TableOutline> table = findProposal(head);
+        Optional<TableOutline> table = all.findProposal(head);
         boolean isLikely =
                 table.stream().flatMap(found -> found.headers().stream()).anyMatch(MONEY.asPredicate());
         if (table.isPresent() && (isLikely || !isTrack)) {
@@ -70,14 +72,6 @@ final class StatementTables {
 
     /** Whether a workbook that would be refused on its own may be a statement. As a document, it gets a proposal. */
     boolean isPossibleWorkbook(String path, ContentHead head) {
-        return hasTableName(path)
-                && ZippedDocument.matches(head)
-                && findProposal(head).isPresent();
-    }
-
-    private Optional<TableOutline> findProposal(ContentHead head) {
-        return readers.stream()
-                .flatMap(mapped -> mapped.outline(head, List.of()).stream())
-                .findFirst();
+        return ZippedDocument.matches(head) && all.mayBeStatement(path, head);
     }
 }

@@ -23,6 +23,9 @@ public final class ElementNames {
     /** Followed by the code of a kind: how many of these items were read from emails, and go with them. */
     public static final String FROM_EMAILS = "#mail:";
 
+    /** How many bank statements in other records an import without money has left out. */
+    public static final String UNWANTED_STATEMENTS = "#unwanted-statements";
+
     /** Followed by a hash of its header: a table that was read as a bank statement. */
     public static final String STATEMENT_LAYOUT = "#layout:";
     /** Followed by the proposed columns, a line break and a path: a table that may be a bank statement. */
@@ -44,6 +47,7 @@ public final class ElementNames {
         return name.startsWith(PLACES)
                 || name.equals(REPEATED_FIXES)
                 || name.startsWith(FROM_EMAILS)
+                || name.equals(UNWANTED_STATEMENTS)
                 || name.startsWith(STATEMENT_LAYOUT)
                 || name.startsWith(POSSIBLE_STATEMENT)
                 || name.startsWith(DECLARED)

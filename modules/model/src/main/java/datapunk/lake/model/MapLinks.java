@@ -31,6 +31,19 @@ public final class MapLinks {
                 || (mentionsMap(address) && COORDINATES.matcher(address).find());
     }
 
+    /** The texts of a message without them. One that is only a location loses its whole text, which may name the place. */
+    public static Texts remove(Texts texts, boolean isLocation) {
+        String body = remove(texts.body());
+        return new Texts(
+                texts.title(),
+                isLocation ? "" : body.equals(texts.body()) ? body : body.strip(),
+                texts.people(),
+                texts.links().stream()
+                        .filter(link -> !isLocation && !isPlace(link))
+                        .toList(),
+                texts.media());
+    }
+
     /** The text without the addresses of places. */
     public static String remove(String text) {
         if (text.indexOf('/') < 0 && !text.contains("geo:")) {

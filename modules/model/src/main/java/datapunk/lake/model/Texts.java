@@ -26,6 +26,11 @@ public record Texts(String title, String body, List<String> people, List<String>
         return new Texts(title, body, List.of(), List.of(), List.of());
     }
 
+    /** The same with another text. */
+    public Texts withBody(String other) {
+        return new Texts(title, other, people, links, media);
+    }
+
     /** Number of characters in all. */
     public int length() {
         return title.length() + body.length() + length(people) + length(links) + length(media);

@@ -7391,7 +7391,7 @@ components:
         state:
           type: string
           description: Whether it has text, or why not.
-          enum: [ready, pending, needs-ocr, empty, encrypted, damaged, too-large, timeout, unsupported, secret, needs-poppler, needs-catdoc, unavailable]
+          enum: [ready, pending, needs-ocr, empty, encrypted, damaged, too-large, timeout, unsupported, secret, left-out, needs-poppler, needs-catdoc, unavailable]
         reason: {type: string, description: A sentence that says why it has no text.}
         pages: {type: integer, description: 'The number of pages, slides or sheets; 0 if it has none or they are unknown.'}
         truncated: {type: boolean, description: Whether some text is missing because of a limit or damage.}

@@ -10,6 +10,7 @@ import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.Screen;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.testkit.ScriptedModel;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -252,6 +253,9 @@ class AskPageIT extends BrowserTestCase {
         setModel("tiny");
         session.go("#/about").go(SEARCH).button("Datenarten auswählen").click();
         assertThat(session.byTestId("ask-consent")).containsText("Deine Daten gehen an tiny unter 127.0.0.1:");
+        assertThat(session.byTestId("ask-consent").getByText("Dein Tagebuch")).isVisible();
+        assertThat(session.byTestId("ask-consent").locator(".chip + span:not(:empty)"))
+                .hasCount(KindGroup.values().length);
         session.button("E-Mails").click();
         session.checkPage("ask-consent-phone");
         session.button("Erlauben").click();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -108,9 +109,11 @@ record Belongings(Account member, TestDatabase database) {
     }
 
     /** Imports a file, waits for the end, and returns the ID of the import. */
-    static String load(Account account, String name, byte[] bytes) {
+    static String load(Account account, String name, byte[] bytes, String... without) {
         String upload = upload(account, name, bytes.length, bytes);
-        String id = account.own("POST /api/imports", "{'uploads':[{'id':'" + upload + "'}]}")
+        String id = account.own(
+                        "POST /api/imports",
+                        "{'uploads':[{'id':'" + upload + "'}],'without':" + JsonArray.of((Object[]) without) + "}")
                 .at("/id");
         String status = Await.value(
                 "the import has ended",

@@ -27,6 +27,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -271,6 +272,14 @@ class IsolationIT {
         String log = LOGGED.toString(StandardCharsets.UTF_8);
         assertTrue(log.contains(household.anna.get("import")), "The log is not copied.");
         household.assertNoSecrets(administrator, log, log);
+    }
+
+    @TestFactory
+    @Order(19)
+    Stream<DynamicTest> theResponsesToAKeyDoNotChangeWithRecordsOfOtherKinds() {
+        var check = new KindCheck(household, household.ben);
+        return IntStream.range(0, KindCheck.ROUNDS)
+                .mapToObj(round -> dynamicTest(KindCheck.listKinds(round).toString(), () -> check.run(round)));
     }
 
     @Test

@@ -136,15 +136,22 @@ final class Life {
              'duration':{'startTimestamp':'2019-04-02T18:00:00Z','endTimestamp':'2019-04-02T23:00:00Z'}}}]}""";
 
     private final Account member;
+    private final String year;
     private final Map<String, byte[]> files = new TreeMap<>();
 
-    private Life(Account member) {
+    private Life(Account member, int year) {
+        this.year = Integer.toString(year);
         this.member = member;
     }
 
     /** An archive with data of every kind, and one record that is rejected. */
     static byte[] archive(Account member) throws IOException {
-        var life = new Life(member);
+        return archive(member, 2019);
+    }
+
+    /** The same with most of its records in another year. */
+    static byte[] archive(Account member, int year) throws IOException {
+        var life = new Life(member, year);
         member.put("latE7", Math.round(life.degrees("lat") * 1e7));
         member.put("lonE7", Math.round(life.degrees("lon") * 1e7));
         life.add("Takeout/{word}.csv", life.points());
@@ -215,7 +222,7 @@ final class Life {
     }
 
     private void add(String name, String template) {
-        files.put(member.fill(name), member.fill(template).getBytes(UTF_8));
+        files.put(member.fill(name), member.fill(template).replace("2019", year).getBytes(UTF_8));
     }
 
     /** The member's word follows the bytes of the file, in the form of an MP4 box that players skip. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
-import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.FormatReaders;
@@ -19,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +92,7 @@ class PlaceIsolationIT {
     private static final Set<String> ALL_MARKS = findMarks(String.join(" ", FILES.values()));
 
     private final LakeUnderTest lake = PackageLake.newAccount();
-    private final MemberLake http = new MemberLake(lake);
+    private final KeyReader keys = new KeyReader(lake);
 
     @TempDir
     Path folder;
@@ -133,17 +131,8 @@ class PlaceIsolationIT {
                 .getString("id");
     }
 
-    /** The distinct values of an expression in the account's rows. */
-    private List<String> select(String value, String from) {
-        return new JsonArray(lake.database()
-                        .queryText(
-                                "select coalesce(json_agg(distinct %1$s) filter (where %1$s is not null), '[]') from %2$s where shard_key = %3$d"
-                                        .formatted(value, from, lake.readAccountId())))
-                .stream().map(String::valueOf).toList();
-    }
-
     private void assertStored(Set<String> marks, String... words) {
-        String stored = select("i::text", "stored_item i").toString();
+        String stored = keys.select("i::text", "stored_item i").toString();
         assertEquals(marks, findMarks(stored));
         assertEquals(
                 List.of(words),
@@ -152,52 +141,10 @@ class PlaceIsolationIT {
                         .toList());
     }
 
-    private String createKey(List<String> groups) {
-        String request =
-                JsonObject.of("name", groups.getFirst(), "kinds", groups).encode();
-        return MemberLake.json(201, http.send(lake.key(), "POST", "/api/keys", request))
-                .getString("key");
-    }
-
-    private JsonObject call(String key, String tool, JsonObject arguments) {
-        var call = JsonObject.of(
-                "jsonrpc",
-                "2.0",
-                "id",
-                1,
-                "method",
-                "tools/call",
-                "params",
-                JsonObject.of("name", tool, "arguments", arguments));
-        JsonObject result = MemberLake.json(200, http.send(key, "POST", "/mcp", call.encode()))
-                .getJsonObject("result");
-        assertFalse(result.getBoolean("isError", false), result::encode);
-        return new JsonObject(result.getJsonArray("content").getJsonObject(0).getString("text"));
-    }
-
-    /** Every search result with its whole text, and every day that has an item. */
-    private String readEverything(String key) {
-        List<JsonObject> responses = new ArrayList<>();
-        JsonObject search = JsonObject.of(
-                "kinds", Stream.of(KindGroup.values()).map(KindGroup::code).toList(), "limit", 50, "sort", "newest");
-        do {
-            JsonObject page = call(key, "search", search);
-            responses.add(page);
-            for (Object hit : page.getJsonArray("results")) {
-                responses.add(call(key, "get_record", JsonObject.of("id", ((JsonObject) hit).getString("id"))));
-            }
-            search.put("cursor", page.getString("next_cursor"));
-        } while (search.getString("cursor") != null);
-        for (String day : select("to_char(t at time zone 'UTC', 'YYYY-MM-DD')", "item")) {
-            responses.add(call(key, "get_day", JsonObject.of("date", day, "limit", 200)));
-        }
-        return responses.toString();
-    }
-
     @Test
     void aKeyWithoutPlacesFindsNoneInTheSamplesOfAnyReader() throws IOException {
         lake.load(markSamples(), writeArchive());
-        List<String> formats = select("format", "import_file");
+        List<String> formats = keys.select("format", "import_file");
         assertEquals(
                 List.of(),
                 FormatReaders.standard().all().stream()
@@ -205,21 +152,17 @@ class PlaceIsolationIT {
                         .filter(format -> !formats.contains(format))
                         .toList());
 
-        String read = readEverything(createKey(Stream.of(KindGroup.values())
+        String read = keys.readEverything(keys.createKey(Stream.of(KindGroup.values())
                 .filter(group -> group != KindGroup.PLACES)
                 .map(KindGroup::code)
                 .toList()));
         assertTrue(read.contains("Porridge") && read.contains("Dimmed"));
         assertEquals(Set.of(), findMarks(read));
-        // The position of a chat message is a map link in its text, and text is not redacted.
         String latitude = "substring(st_y(st_centroid(geom))::text from '\\d+\\.\\d{2,4}')";
-        String withoutSharedLinks = read.replaceAll("(maps\\.google\\.com/(maps)?\\?q=|where1(=|%3D)|geo:)[\\d.]+", "");
         assertEquals(
                 List.of(),
-                select(latitude, "item").stream()
-                        .filter(withoutSharedLinks::contains)
-                        .toList());
-        assertEquals(WITHOUT_PLACES, new TreeSet<>(select("source", """
+                keys.select(latitude, "item").stream().filter(read::contains).toList());
+        assertEquals(WITHOUT_PLACES, new TreeSet<>(keys.select("source", """
                 (select s.shard_key, s.feed || ' ' || s.kind as source
                  from stream s join item i on (i.shard_key, i.stream) = (s.shard_key, s.id)
                  where s.kind not in ('stay', 'move', 'path', 'place', 'memory', 'activity_sample')
@@ -231,15 +174,15 @@ class PlaceIsolationIT {
     @Test
     void aKeyForPlacesReadsAndCountsThem() throws IOException {
         lake.load(writeArchive());
-        String key = createKey(List.of("places"));
-        String read = readEverything(key);
+        String key = keys.createKey(List.of("places"));
+        String read = keys.readEverything(key);
         assertEquals(ALL_MARKS, findMarks(read));
         assertFalse(read.contains("Porridge") || read.contains("Dimmed"));
-        JsonObject day = call(key, "get_day", JsonObject.of("date", "2024-06-15", "kinds", List.of("app_use")));
+        JsonObject day = keys.call(key, "get_day", JsonObject.of("date", "2024-06-15", "kinds", List.of("app_use")));
         assertEquals(JsonObject.of("app_use", 2), day.getJsonObject("total_by_kind"));
         assertEquals(
                 JsonObject.of("document", 1),
-                call(createKey(List.of("web", "documents")), "get_statistics", new JsonObject())
+                keys.call(keys.createKey(List.of("web", "documents")), "get_statistics", new JsonObject())
                         .getJsonObject("records"));
     }
 
@@ -287,9 +230,9 @@ class PlaceIsolationIT {
                 "study.csv", "species,latitude,remark\nZqbird,12,seen 2024-06-15\n",
                 "post.json", "{'text':'Zqpost of 2024-06-15','tag':{'lat':12.5}}")));
         Set<String> all = Set.of("Zqrent", "Zqessay", "Zqbird", "Zqpost");
-        assertEquals(Set.of(), findMarks(readEverything(createKey(List.of("places")))));
-        assertEquals(Set.of("Zqrent", "Zqessay"), findMarks(readEverything(createKey(List.of("documents")))));
-        assertEquals(all, findMarks(readEverything(createKey(List.of("web", "places", "documents")))));
+        assertEquals(Set.of(), findMarks(keys.readEverything(keys.createKey(List.of("places")))));
+        assertEquals(Set.of("Zqrent", "Zqessay"), findMarks(keys.readEverything(keys.createKey(List.of("documents")))));
+        assertEquals(all, findMarks(keys.readEverything(keys.createKey(List.of("web", "places", "documents")))));
 
         lake.client.delete(Instant.parse("2024-06-14T00:00:00Z"), Instant.parse("2024-06-17T00:00:00Z"));
         lake.client.remove("places", Optional.empty());

@@ -42,7 +42,7 @@ final class SubjectCheck {
         };
     }
 
-    private static Request ask(Subject subject) {
+    static Request ask(Subject subject) {
         String parameters = switch (subject) {
             case COUNTRIES -> "operation=rank";
             case HEALTH -> "operation=last&kind=weight";

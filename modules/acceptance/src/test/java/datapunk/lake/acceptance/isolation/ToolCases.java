@@ -28,13 +28,16 @@ final class ToolCases {
     static final Map<String, Read> ALL = new TreeMap<>();
 
     static {
-        CALLS.lines().map(line -> line.split(" \\| ", 3)).forEach(call -> {
-            String parameters = "{'name':'" + call[0] + "','arguments':" + call[1] + "}";
-            ALL.put(call[0], new Read(message("tools/call", parameters), call[2]));
-        });
+        CALLS.lines()
+                .map(line -> line.split(" \\| ", 3))
+                .forEach(call -> ALL.put(call[0], new Read(call(call[0], call[1]), call[2])));
     }
 
     private ToolCases() {}
+
+    static Request call(String tool, String arguments) {
+        return message("tools/call", "{'name':'" + tool + "','arguments':" + arguments + "}");
+    }
 
     static Request message(String method, String parameters) {
         return Request.of(

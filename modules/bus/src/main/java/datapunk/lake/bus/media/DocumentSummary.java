@@ -72,6 +72,7 @@ public record DocumentSummary(
         TIMEOUT("Reading it took too long."),
         UNSUPPORTED("Its format cannot be read."),
         SECRET("It holds passwords or keys, so its text is left out."),
+        LEFT_OUT("It is a bank statement, and its import leaves out money."),
         NEEDS_POPPLER(
                 "Reading it needs poppler. Install poppler-utils and poppler-data on the server and restart the lake."),
         NEEDS_CATDOC("Reading it needs catdoc. Install it on the server and restart the lake."),

@@ -3,7 +3,9 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.kind.KindGroup;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -251,12 +253,12 @@ public interface Question extends BusMessage {
      * A whole life at one look: the town of each night, homes, trips and years.
      *
      * @param zone the viewer's, for the days of photos and emails; empty to leave these out
-     * @param withMoney whether a day that has only payments or orders counts
+     * @param readable the kinds of data whose days count besides those of the timeline, in order
      */
-    record Overview(Owner owner, Optional<String> zone, boolean withMoney) implements Question {
-        /** For a caller who may read money. */
+    record Overview(Owner owner, Optional<String> zone, List<KindGroup> readable) implements Question {
+        /** For a caller who may read everything. */
         public Overview(Owner owner, Optional<String> zone) {
-            this(owner, zone, true);
+            this(owner, zone, List.of(KindGroup.values()));
         }
 
         @Override

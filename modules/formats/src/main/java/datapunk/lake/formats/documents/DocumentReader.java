@@ -14,6 +14,7 @@ import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.kind.BankStatements;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
@@ -43,7 +44,7 @@ public final class DocumentReader implements FormatReader {
 
     @Override
     public int version() {
-        return 3;
+        return 4;
     }
 
     @Override
@@ -200,6 +201,9 @@ public final class DocumentReader implements FormatReader {
         attributes.put("type", text.type());
         attributes.putJson("bytes", Long.toString(size));
         LocationArchives.mark(content, attributes);
+        if (content.mayBeStatement()) {
+            attributes.putJson(BankStatements.ATTRIBUTE, "true");
+        }
         if (text.isSecret()) {
             attributes.putJson("secret", "true");
         }

@@ -5,12 +5,14 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.bank.BankTableReader;
 import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.mail.EmlReader;
 import datapunk.lake.formats.mail.MboxReader;
 import datapunk.lake.formats.media.PhotoReader;
 import datapunk.lake.formats.media.SoundReader;
 import datapunk.lake.formats.media.VideoReader;
+import datapunk.lake.formats.xlsx.BankWorkbookReader;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.SourceRecord;
 import java.io.BufferedInputStream;
@@ -22,6 +24,8 @@ import java.util.Optional;
 final class AttachedItems implements Sink {
     private static final FormatReaders READERS = new FormatReaders(
             List.of(new PhotoReader(), new VideoReader(), new SoundReader(), new MboxReader(), new EmlReader()));
+    private static final FormatReaders TABLES =
+            new FormatReaders(List.of(new BankTableReader(), new BankWorkbookReader()));
 
     private final Content notebook;
     private final Sink sink;
@@ -39,12 +43,17 @@ final class AttachedItems implements Sink {
         position = offset;
         try (var in = new BufferedInputStream(resource.open())) {
             in.mark(ContentHead.LENGTH);
-            Optional<FormatReader> reader = READERS.find(new ContentHead(in.readNBytes(ContentHead.LENGTH)));
+            var head = new ContentHead(in.readNBytes(ContentHead.LENGTH));
+            Optional<FormatReader> reader = READERS.find(head);
             in.reset();
             // The gallery shows the folder of a picture, which here is its notebook.
             String around = reader.isPresent() ? EvernoteReader.nameNotebook(notebook) : notebook.path() + "!";
             var file = new Content(in, resource.getSize(), around + "/" + resource.getName(), _ -> false, true);
-            reader.orElseGet(DocumentReader::new).read(file, this);
+            reader.orElseGet(DocumentReader::new)
+                    .read(
+                            file.asPossibleStatement(
+                                    reader.isEmpty() && TABLES.mayBeStatement(resource.getName(), head)),
+                            this);
         }
         return first;
     }

@@ -1,7 +1,7 @@
 package datapunk.lake.formats.evernote;
 
-import datapunk.lake.formats.documents.PasswordMarkup;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.documents.PasswordMarkup;
 import datapunk.lake.formats.limit.ItemBudget;
 import datapunk.lake.formats.notes.NoteBuilder;
 import datapunk.lake.formats.text.BoundedHtml;
@@ -15,7 +15,8 @@ final class EnmlText {
 
     /** Returns the text, and adds its links to the note. Checkboxes are written as {@code [x]} and {@code [ ]}. Tables of passwords are left out. */
     static String convert(String markup, NoteBuilder note, Sink sink, ItemBudget budget) {
-        Element body = BoundedHtml.parse(PasswordMarkup.remove(repairNesting(markup)), budget).body();
+        Element body = BoundedHtml.parse(PasswordMarkup.remove(repairNesting(markup)), budget)
+                .body();
         if (budget.isExceeded()) {
             note.markCut(ItemBudget.describeLimit());
         }

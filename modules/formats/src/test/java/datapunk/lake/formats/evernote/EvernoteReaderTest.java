@@ -219,7 +219,7 @@ final class EvernoteReaderTest {
 
         new EvernoteReader()
                 .extract(
-                        new Content(in, -1, "", _ -> false, true, ReadOptions.NONE, "", workspace),
+                        new Content(in, -1, "", _ -> false, true, ReadOptions.NONE, "", workspace, false),
                         (name, bytes) -> found.put(name, ByteBuffer.wrap(bytes.readAllBytes())));
 
         assertEquals(expected, found);

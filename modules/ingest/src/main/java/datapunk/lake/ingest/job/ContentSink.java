@@ -105,8 +105,14 @@ final class ContentSink implements Sink {
     }
 
     @Override
-    public void record(SourceRecord record) {
+    public void record(SourceRecord stated) {
         long at = ordinal++;
+        boolean isWithoutMoney = without.contains(ObservationKind.PAYMENT);
+        boolean isUnwantedStatement = isWithoutMoney && UnwantedStatements.include(stated);
+        SourceRecord record = isWithoutMoney ? UnwantedStatements.removeFrom(stated) : stated;
+        if (isUnwantedStatement || !record.equals(stated)) {
+            count(ElementNames.UNWANTED_STATEMENTS);
+        }
         ObservationKind selected = kind(record);
         if (record instanceof ItemRecord item
                 && PlaceRecords.include(
@@ -124,6 +130,7 @@ final class ContentSink implements Sink {
         boolean leftOut = !without.isEmpty()
                 && (without.contains(selected)
                         || (isFromEmail && without.contains(ObservationKind.MESSAGE))
+                        || isUnwantedStatement
                         || isUnwantedPlay(record)
                         || isUnwantedPurchase(record));
         boolean committed = at < origin.firstOrdinal();

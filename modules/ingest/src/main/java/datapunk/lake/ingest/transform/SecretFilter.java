@@ -1,14 +1,14 @@
 package datapunk.lake.ingest.transform;
 
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.formats.documents.PasswordTables;
 import datapunk.lake.bus.ingest.IngestApi.TextRange;
 import datapunk.lake.bus.ingest.IngestApi.TitledText;
 import datapunk.lake.bus.store.StoreWriteApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.formats.documents.PasswordTables;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Texts;

@@ -19,7 +19,7 @@ final class SecretHints {
                     SecretNames.words().stream().map(name -> name + " ").toList(),
                     SecretAddress.words(),
                     SecretTokens.beginnings(),
- LabelledAccount.STEMS,
+                    LabelledAccount.STEMS,
                     OTHERS)
             .flatMap(List::stream)
             .toList());

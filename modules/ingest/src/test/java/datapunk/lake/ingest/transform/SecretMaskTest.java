@@ -3,9 +3,9 @@ package datapunk.lake.ingest.transform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -70,8 +70,8 @@ class SecretMaskTest {
     /** Each of them would take hours if every word were followed to the end. */
     @Test
     void aTextFullOfWordsForSecretsIsReadOnce() throws ReflectiveOperationException {
-        for (String word :
-                List.of("pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.", "account no 1 ")) {
+        for (String word : List.of(
+                "pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.", "account no 1 ")) {
             MaskingSteps.assertLinear(word);
         }
     }
@@ -168,10 +168,26 @@ class SecretMaskTest {
     @Test
     void aLabelledAccountNumberKeepsItsLastFourDigits() {
         for (String label : List.of(
-                "account number ", "Your Account Number is ", "Account no.: ", "Acct #", "A/C No ", "Acc. no. ",
-                "Sort code 12-34-56, account ", "Account number\n", "Account number | ", "Kontonummer: ", "Konto-Nr. ",
-                "Kto.-Nr.:", "Kto. ", "Girokonto ", "Die Kontonummer lautet ", "Numéro de compte : ", "N° de compte ",
-                "Número de cuenta: ", "Numero di conto ", "Rekeningnummer ")) {
+                "account number ",
+                "Your Account Number is ",
+                "Account no.: ",
+                "Acct #",
+                "A/C No ",
+                "Acc. no. ",
+                "Sort code 12-34-56, account ",
+                "Account number\n",
+                "Account number | ",
+                "Kontonummer: ",
+                "Konto-Nr. ",
+                "Kto.-Nr.:",
+                "Kto. ",
+                "Girokonto ",
+                "Die Kontonummer lautet ",
+                "Numéro de compte : ",
+                "N° de compte ",
+                "Número de cuenta: ",
+                "Numero di conto ",
+                "Rekeningnummer ")) {
             assertText(label + "•••9911 12.50", label + "55779911 12.50");
         }
         assertText("Account number: •••9911 12.50", "Account number: 5577 9911 12.50");

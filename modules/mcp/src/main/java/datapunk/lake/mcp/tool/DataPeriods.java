@@ -1,10 +1,6 @@
 package datapunk.lake.mcp.tool;
 
-import datapunk.lake.bus.search.SearchApi;
-import datapunk.lake.bus.search.SearchHit;
-import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchRequest.Sort;
-import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonObject;
@@ -55,21 +51,7 @@ final class DataPeriods {
     }
 
     private static Optional<LocalDate> findDay(LakeView view, KindGroup kind, Sort sort) {
-        var request = new SearchRequest(
-                view.owner(),
-                view.allowed(),
-                "",
-                Optional.empty(),
-                Optional.of(SearchRequest.Mode.WORDS),
-                false,
-                new SearchRequest.Filters(Period.ALWAYS, List.of(kind.code()), "", ""),
-                new SearchRequest.Page(sort, 1, Optional.empty()),
-                Arguments.UTC);
-        List<SearchHit> hits = view.bus()
-                .ask(SearchApi.SEARCH, request, view.request())
-                .await()
-                .hits();
-        return hits.stream()
+        return view.searchFirst(kind.code(), sort).hits().stream()
                 .findFirst()
                 .flatMap(hit -> hit.date().or(() -> hit.time().map(time -> LocalDate.ofInstant(time, Arguments.UTC))));
     }

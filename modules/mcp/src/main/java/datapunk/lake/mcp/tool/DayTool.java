@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -119,7 +120,35 @@ public final class DayTool {
                 .put("date", arguments.required("date"))
                 .put("zone", zone.getId())
                 .put("total_by_kind", new JsonObject(new TreeMap<>(counts)));
-        return PAGING.add(result, "items", items.stream().map(Item::json).toList(), arguments);
+        PAGING.add(result, "items", items.stream().map(Item::json).toList(), arguments);
+        if (view.lacksParts()) {
+            Results.objects(result, "items").forEach(this::removeUnreadableParts);
+        }
+        return result;
+    }
+
+    /** An excerpt may end within a statement or a map link, so the whole text decides. */
+    private void removeUnreadableParts(JsonObject item) {
+        ObservationKind kind = ObservationKind.of(item.getString("kind")).orElseThrow();
+        String excerpt = item.getString("text", "");
+        if (!ForeignParts.occurIn(kind) || excerpt.isEmpty()) {
+            return;
+        }
+        if (!item.containsKey("id")) {
+            item.put("text", view.selectReadable(kind, excerpt, false));
+            return;
+        }
+        var question = new EntryQuestions.Entry(view.owner(), item.getString("id"), zone.getId());
+        for (JsonObject record : Results.objects(view.query(question), "statements")) {
+            String whole = record.getString("text", "");
+            boolean isLocation =
+                    record.getJsonObject("attributes", JsonObject.of()).containsKey("isLocation");
+            String readable = view.selectReadable(kind, whole, isLocation);
+            if (!readable.equals(whole)) {
+                item.remove("text");
+                Results.putText(item, "text", readable);
+            }
+        }
     }
 
     /** Gives each sleep entry the figures of its night. A night that began on an earlier day may have no entry. */

@@ -4,6 +4,9 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.CachedJsonReader;
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
@@ -11,6 +14,8 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.Texts;
+import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.kind.PlaceRecords;
 import io.vertx.core.json.JsonArray;
@@ -76,23 +81,24 @@ public final class LakeView {
     /** Those of some entries that may be read. */
     List<JsonObject> selectReadable(List<JsonObject> entries) {
         Map<UUID, String> files = entries.isEmpty() ? Map.of() : listChatFiles();
+        Set<KindGroup> ofChatFiles = ForeignParts.listGroupsOfChatFiles(allowed);
         return entries.stream()
                 .filter(entry -> ItemId.parse(entry.getString("id", ""))
                                 .filter(id -> files.containsKey(id.item()))
                                 .isPresent()
-                        ? allows(KindGroup.CHATS)
-                        : allowsEntry(entry))
+                        ? ofChatFiles.contains(findGroup(entry))
+                        : allows(findGroup(entry)))
                 .toList();
     }
 
-    private boolean allowsEntry(JsonObject entry) {
+    private static KindGroup findGroup(JsonObject entry) {
         ObservationKind kind = ObservationKind.of(entry.getString("kind")).orElseThrow();
         ObservationKind selected = entry.getJsonArray("sources", new JsonArray()).stream()
                 .map(source -> KindGroup.selectAs(kind, source.toString()))
                 .filter(other -> other != kind)
                 .findFirst()
                 .orElse(kind);
-        return allows(KindGroup.of(selected));
+        return KindGroup.of(selected);
     }
 
     /** Whether at least the records of this kind that belong to another group may be read. */
@@ -117,6 +123,35 @@ public final class LakeView {
     /** The unfiltered response to a query, through the cache. */
     JsonObject query(Question question) {
         return reader.read(question);
+    }
+
+    /** Finds the first record of a kind or group, and counts all. Search knows exactly which the caller may read. */
+    SearchResults searchFirst(String kind, SearchRequest.Sort sort) {
+        var search = new SearchRequest(
+                owner,
+                allowed,
+                "",
+                Optional.empty(),
+                Optional.of(SearchRequest.Mode.WORDS),
+                false,
+                new SearchRequest.Filters(Period.ALWAYS, List.of(kind), "", ""),
+                new SearchRequest.Page(sort, 1, Optional.empty()),
+                Arguments.UTC);
+        return bus.ask(SearchApi.SEARCH, search, request).await();
+    }
+
+    /** Whether the caller lacks a group that the texts of other records may have parts of. */
+    boolean lacksParts() {
+        return !allowed.containsAll(ForeignParts.GROUPS);
+    }
+
+    /** Returns the text of a record without the {@link ForeignParts} that the caller may not read. */
+    String selectReadable(ObservationKind kind, String text, boolean isLocation) {
+        Texts texts = Texts.of("", text);
+        for (KindGroup group : ForeignParts.GROUPS) {
+            texts = allows(group) ? texts : ForeignParts.remove(group, kind, texts, isLocation);
+        }
+        return texts.body();
     }
 
     /** All pages of a list of the timeline. */

@@ -1,18 +1,23 @@
 package datapunk.lake.mcp.tool;
 
+import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.kind.RecordNoun;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Counts the records that the caller may read, and summarises each year of the timeline. */
 public final class StatisticsTool {
     private static final Paging PAGING = new Paging(25, 100);
+    private static final List<String> FILES = List.of(ObservationKind.DOCUMENT.code(), ObservationKind.CONTACT.code());
 
     /** The tool. */
     public static final Tool TOOL = new Tool(
@@ -32,15 +37,25 @@ public final class StatisticsTool {
 
     private StatisticsTool() {}
 
-    /** The files of chats are counted under their own kinds, but only for a key that may read chats. */
+    /** The files of chats are counted under their own kinds, but only for a key that may read them. */
     private static void countChatFiles(LakeView view, JsonObject records) {
-        boolean hasChats = view.allows(KindGroup.CHATS);
+        Set<ObservationKind> readable = KindGroup.kinds(ForeignParts.listGroupsOfChatFiles(view.allowed()));
         for (String kind : view.listChatFiles().values()) {
-            if (view.allowsKind(kind) != hasChats) {
-                records.put(kind, records.getLong(kind, 0L) + (hasChats ? 1 : -1));
+            boolean isReadable =
+                    ObservationKind.of(kind).filter(readable::contains).isPresent();
+            if (view.allowsKind(kind) != isReadable) {
+                records.put(kind, records.getLong(kind, 0L) + (isReadable ? 1 : -1));
             }
         }
-        records.fieldNames().removeIf(kind -> records.getLong(kind) <= 0);
+    }
+
+    /** Only search knows which files are statements or have positions. */
+    private static void countFiles(LakeView view, JsonObject records) {
+        for (String kind : FILES) {
+            if (view.lacksParts() && records.getLong(kind, 0L) > 0) {
+                records.put(kind, view.searchFirst(kind, Sort.NEWEST).counts().total());
+            }
+        }
     }
 
     /** Region events and the like are counted under their own kinds, but only for a key that may read places. */
@@ -69,11 +84,13 @@ public final class StatisticsTool {
         }
     }
 
-    /** A year counts its days with any record, so it must not count those with payments or orders that the key may not read. */
-    private static List<JsonObject> listYears(LakeView view) {
-        var question = new Question.Overview(view.owner(), Optional.of("UTC"), view.allows(KindGroup.MONEY));
-        JsonObject life = view.query(question).getJsonObject("life");
-        return life == null ? List.of() : Results.objects(life, "years");
+    /** Other records add days, and photos add towns and countries, so only the readable ones count. */
+    private static JsonObject readOverview(LakeView view) {
+        var question = new Question.Overview(
+                view.owner(),
+                Optional.of("UTC"),
+                view.allowed().stream().sorted().toList());
+        return Objects.requireNonNullElse(view.query(question).getJsonObject("life"), JsonObject.of());
     }
 
     private static JsonObject statistics(LakeView view, Arguments arguments) {
@@ -89,6 +106,8 @@ public final class StatisticsTool {
         countAlbums(view, records, summary.getJsonObject("counts").getLong(RecordNoun.ALBUM.code(), 0L));
         countPlaceRecords(view, records);
         countChatFiles(view, records);
+        countFiles(view, records);
+        records.fieldNames().removeIf(kind -> records.getLong(kind) <= 0);
         JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
         if (arguments.flag("periods", false)) {
             result.put("periods", DataPeriods.find(view, summary));
@@ -96,11 +115,13 @@ public final class StatisticsTool {
         if (!view.allows(KindGroup.PLACES)) {
             return result;
         }
+        JsonObject overview = readOverview(view);
         result.put(
                 "location_history",
                 JsonObject.of("points", summary.getValue("fixes"))
-                        .mergeIn(Results.pick(summary, "first", "last", "days", "countries")));
-        List<JsonObject> years = listYears(view).reversed().stream()
+                        .mergeIn(Results.pick(summary, "first", "last", "days"))
+                        .put("countries", Results.objects(overview, "countries").size()));
+        List<JsonObject> years = Results.objects(overview, "years").reversed().stream()
                 .filter(year -> only == 0 || year.getInteger("year") == only)
                 .map(year -> Results.pick(
                         year,

@@ -163,6 +163,12 @@ record DocumentRow(
                 .put("extraction", age.name());
     }
 
+    /** The same row without its text, which the user does not want. */
+    DocumentRow leaveOut() {
+        var none = new Extraction(TextState.LEFT_OUT, null, extraction.pages(), false, extraction.created());
+        return new DocumentRow(id, type, bytes, limit, content, none, Scans.NONE, Age.CURRENT);
+    }
+
     /** The same row without the lists of passwords that an earlier version has stored. */
     DocumentRow withoutPasswords() {
         return new DocumentRow(

@@ -76,7 +76,7 @@ final class TextBacklog implements AccountLanes.Task {
     private String[] listRetriedStates(boolean all, boolean isFirst) {
         return Stream.of(TextState.values())
                 .filter(state -> switch (state) {
-                    case UNAVAILABLE -> true;
+                    case UNAVAILABLE, LEFT_OUT -> true;
                     case NEEDS_POPPLER -> extractor.tools().has("pdftotext");
                     case NEEDS_CATDOC -> extractor.tools().has("catdoc");
                     case TIMEOUT -> all || isFirst;

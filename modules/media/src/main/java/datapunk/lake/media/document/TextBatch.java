@@ -5,6 +5,7 @@ import datapunk.lake.bus.media.DocumentId;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.kind.BankStatements;
 import io.vertx.core.json.JsonArray;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class TextBatch {
         if (rows.isEmpty()) {
             return false;
         }
+        leaveOutUnwantedStatements();
         IngestApi.MaskedTexts masked = mask(rows.values().stream()
                 .flatMap(row -> row.extraction().splitPages().stream())
                 .toList());
@@ -70,6 +72,23 @@ final class TextBatch {
         waitNanos = Math.min(4 * waitNanos, MAX_WAIT_NANOS);
         started = System.nanoTime();
         return true;
+    }
+
+    /** An import without money could not see into these files. */
+    private void leaveOutUnwantedStatements() {
+        List<DocumentRow> statements = rows.values().stream()
+                .filter(row -> BankStatements.occurIn(
+                        Objects.requireNonNullElse(row.extraction().text(), "")))
+                .toList();
+        if (!statements.isEmpty()) {
+            UUID[] items =
+                    statements.stream().map(row -> row.id().item().item()).toArray(UUID[]::new);
+            List<UUID> unwanted =
+                    workspace.catalogue().read("documents_without_money", row -> row.getUUID(0), owner.shard(), items);
+            statements.stream()
+                    .filter(row -> unwanted.contains(row.id().item().item()))
+                    .forEach(row -> rows.put(row.id(), row.leaveOut()));
+        }
     }
 
     /** Masks the stored texts again for which masking was off, or had older rules. */

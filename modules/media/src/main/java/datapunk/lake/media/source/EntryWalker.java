@@ -186,7 +186,8 @@ public final class EntryWalker {
                 () -> new TemporaryFolders.SystemFolder(Files.createTempDirectory(folder, "reader"));
         var workspace = new Workspace(temporary, Workspace.FileOpener.NONE, ExportFiles.NONE, Optional.of(file));
         String path = container.path().isEmpty() ? outerName : container.path();
-        var content = new Content(file.stream(), file.size(), path, _ -> false, true, ReadOptions.NONE, "", workspace);
+        var content =
+                new Content(file.stream(), file.size(), path, _ -> false, true, ReadOptions.NONE, "", workspace, false);
         String prefix = container.path().isEmpty() ? "" : container.path() + "!/";
         UUID id = crashes.identify(reader, container.path().isEmpty() ? outerName : outerName + "!/" + path);
         var files = new ContainerReader.Visitor() {

@@ -45,7 +45,9 @@ public final class Columns {
     private static final List<Language> LANGUAGES = List.of(Language.values());
     private static final int KIND_MASK = 63;
     private static final int WALL_CLOCK = 64;
-    private static final int LANGUAGE_SHIFT = 7;
+    private static final int PARTS_SHIFT = 7;
+    private static final int OMITTED_SHIFT = 9;
+    private static final int LANGUAGE_SHIFT = 11;
 
     private final NumericDocValues times;
     private final NumericDocValues flags;
@@ -83,10 +85,14 @@ public final class Columns {
         origins = DocValues.getSorted(segment, IndexedActivity.ORIGIN);
     }
 
-    static void add(List<IndexableField> fields, FeedItem item, Language language, long textHash) {
+    static void add(
+            List<IndexableField> fields, FeedItem item, Editions.Edition edition, Language language, long textHash) {
         ItemKey key = item.key();
-        int packed =
-                Kinds.of(item) | (item.wallClock() ? WALL_CLOCK : 0) | (LANGUAGES.indexOf(language) << LANGUAGE_SHIFT);
+        int packed = Kinds.of(item)
+                | (item.wallClock() ? WALL_CLOCK : 0)
+                | (edition.parts() << PARTS_SHIFT)
+                | (edition.omitted() << OMITTED_SHIFT)
+                | (LANGUAGES.indexOf(language) << LANGUAGE_SHIFT);
         fields.add(new NumericDocValuesField(TIME, key.start()));
         fields.add(new NumericDocValuesField(FLAGS, packed));
         fields.add(new NumericDocValuesField(CELL, item.cell()));
@@ -119,6 +125,20 @@ public final class Columns {
     /** The number of its kind in {@link Kinds}. */
     public int kind() {
         return docFlags & KIND_MASK;
+    }
+
+    /** Whether it is the one of its record's {@link Editions} for a caller from whom these parts are withheld. */
+    public boolean isEditionWithout(int withheld) {
+        return ((docFlags >> PARTS_SHIFT) & withheld) == getOmittedParts();
+    }
+
+    int getOmittedParts() {
+        return (docFlags >> OMITTED_SHIFT) & Editions.ALL;
+    }
+
+    /** Reads the version of its whole record, which all {@link Editions} share. */
+    long readWholeVersion() throws IOException {
+        return version() ^ getOmittedParts();
     }
 
     /** The language of its text. */

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.bus.store.feed.FeedApi.Presence;
 import datapunk.lake.search.index.DerivedRecords.Derived;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexReader;
@@ -25,7 +26,7 @@ final class DerivedIndex {
     private @Nullable List<Presence> track;
     private @Nullable PlaceDirectory directory;
 
-    /** The documents are in the order of the records. The reader needs no closing. */
+    /** The documents are in the order of the records, which occur once for each of their {@link Editions}. The reader needs no closing. */
     record Contents(List<Derived> records, IndexReader reader) {}
 
     DerivedIndex(Feed feed) {
@@ -44,7 +45,10 @@ final class DerivedIndex {
         if (onlyNotes && !head.hasEdits()) {
             return new Contents(List.of(), new MultiReader());
         }
-        List<Derived> records = DerivedRecords.read(feed);
+        List<Derived> records = DerivedRecords.read(feed).stream()
+                .flatMap(record ->
+                        Collections.nCopies(Editions.list(record.item()).size(), record).stream())
+                .toList();
         if (contents == null || !contents.records().equals(records)) {
             contents = new Contents(records, index(records));
         }
@@ -74,8 +78,13 @@ final class DerivedIndex {
         var directory = new ByteBuffersDirectory();
         var documents = new Documents();
         try (var writer = new IndexWriter(directory, new IndexWriterConfig().setMergePolicy(NoMergePolicy.INSTANCE))) {
-            for (Derived record : records) {
-                writer.addDocument(documents.of(record.indexed(), record.item()));
+            int doc = 0;
+            while (doc < records.size()) {
+                Derived record = records.get(doc);
+                for (Editions.Edition edition : Editions.list(record.item())) {
+                    writer.addDocument(documents.of(record.indexed(), record.item(), edition));
+                    doc++;
+                }
             }
         }
         return DirectoryReader.open(directory);

@@ -63,7 +63,9 @@ final class DocumentWriter implements AutoCloseable {
         try {
             for (FeedItem item : items) {
                 if (Documents.isSearchable(item)) {
-                    writer.addDocument(documents.of(item));
+                    for (Editions.Edition edition : Editions.list(item)) {
+                        writer.addDocument(documents.of(item, item, edition));
+                    }
                 }
             }
         } catch (IOException e) {

@@ -68,8 +68,11 @@ public final class Documents {
     /** The term of the records that have an attachment. */
     public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
 
+    /** The term of the {@link Editions} that lack a part of their record. */
+    public static final Term ABRIDGED = new Term("edition", "abridged");
+
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "15 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "16 " + String.join(",", Kinds.CODES);
 
     static final String DAY = "day";
 
@@ -143,12 +146,9 @@ public final class Documents {
         return !isYearAlbum && (item.texts().length() > 0 || ObservationKind.ENTRIES.contains(item.kind()));
     }
 
-    List<IndexableField> of(FeedItem item) {
-        return of(item, item);
-    }
-
-    /** Makes the document of a record whose words differ from those that are {@code shown}. */
-    List<IndexableField> of(FeedItem item, FeedItem shown) {
+    /** Makes the document of one edition of a record, whose words may differ from those that are {@code shown}. */
+    List<IndexableField> of(FeedItem whole, FeedItem shown, Editions.Edition edition) {
+        FeedItem item = Editions.omit(whole, edition.omitted());
         Texts texts = item.texts();
         tokens.clear();
         // All messages of a conversation have its name, which says who they are with and not what they are about.
@@ -198,7 +198,10 @@ public final class Documents {
                     .forEach(name -> fields.add(new StringField(AREAS, name, Field.Store.NO)));
         }
         IndexedPicture.add(fields, item);
-        Columns.add(fields, item, language, EmbeddingText.hash(embeddingText(item)));
+        if (edition.omitted() != 0) {
+            fields.add(new StringField(ABRIDGED.field(), ABRIDGED.text(), Field.Store.NO));
+        }
+        Columns.add(fields, item, edition, language, EmbeddingText.hash(embeddingText(item)));
         return fields;
     }
 

@@ -22,11 +22,14 @@ import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.ReaderUtil;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.TermQuery;
 import org.jspecify.annotations.Nullable;
 
 /** All documents of an account at one moment: first the items, then the derived records. Used by one request. */
 public final class IndexSnapshot implements Closeable {
     private final AccountIndex account;
+    private final IndexReader items;
     private final IndexReader reader;
     private final List<Derived> derived;
     private final PlaceSpellings spellings;
@@ -44,6 +47,7 @@ public final class IndexSnapshot implements Closeable {
     IndexSnapshot(AccountIndex account, IndexReader items, DerivedIndex.Contents contents, Head head, IndexLag lag)
             throws IOException {
         this.account = account;
+        this.items = items;
         this.reader = new MultiReader(new IndexReader[] {items, contents.reader()}, false);
         this.derived = contents.records();
         this.spellings = new PlaceSpellings(contents);
@@ -74,8 +78,8 @@ public final class IndexSnapshot implements Closeable {
     }
 
     /** The number of items. */
-    public int items() {
-        return reader.numDocs() - derived.size();
+    public int items() throws IOException {
+        return items.numDocs() - new IndexSearcher(items).count(new TermQuery(Documents.ABRIDGED));
     }
 
     /** The places, trips and notes. */
@@ -135,26 +139,29 @@ public final class IndexSnapshot implements Closeable {
     }
 
     /**
-     * Loads the records of documents from the database, in any order. Those that have since been removed or changed are
+     * Loads the records of documents from the database, in any order and each in its edition. Those that have since been removed or changed are
      * left out, so an index that is behind never shows deleted text.
      */
     public void load(Collection<Integer> docs, boolean interactive, RecordConsumer consumer) throws IOException {
         List<ItemKey> keys = new ArrayList<>();
         Map<Long, Integer> byVersion = new HashMap<>();
         for (int doc : docs) {
+            Columns columns = columns(doc);
             if (doc >= firstDerived) {
-                consumer.accept(doc, derived.get(doc - firstDerived).item());
+                consumer.accept(
+                        doc, Editions.omit(derived.get(doc - firstDerived).item(), columns.getOmittedParts()));
             } else {
-                Columns columns = columns(doc);
                 keys.add(columns.key());
                 byVersion.put(columns.version(), doc);
             }
         }
         keys.sort(Comparator.comparing(key -> key.stream() == FeedApi.PHOTOS));
         account.feed().items(keys, interactive, item -> {
-            Integer doc = byVersion.remove(item.version());
-            if (doc != null) {
-                consumer.accept(doc, item);
+            for (int omitted = 0; omitted <= Editions.ALL; omitted++) {
+                Integer doc = byVersion.remove(item.version() ^ omitted);
+                if (doc != null) {
+                    consumer.accept(doc, Editions.omit(item, omitted));
+                }
             }
         });
     }

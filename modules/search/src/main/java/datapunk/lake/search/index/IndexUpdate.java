@@ -177,12 +177,12 @@ final class IndexUpdate {
                     Bits live = leaf.reader().getLiveDocs();
                     for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
                         if (live == null || live.get(doc)) {
-                            versions.add(columns.at(doc).version());
+                            versions.add(columns.at(doc).readWholeVersion());
                         }
                     }
                 }
             }
-            indexed = versions.build().sorted().toArray();
+            indexed = versions.build().sorted().distinct().toArray();
         }
 
         /** Whether this version is indexed; if so, it stays. */
@@ -198,6 +198,7 @@ final class IndexUpdate {
             long[] gone = IntStream.range(0, indexed.length)
                     .filter(at -> !kept.get(at))
                     .mapToLong(at -> indexed[at])
+                    .flatMap(version -> LongStream.rangeClosed(0, Editions.ALL).map(omitted -> version ^ omitted))
                     .toArray();
             if (gone.length > 0) {
                 writer.deleteDocuments(new BooleanQuery.Builder()

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.IntPredicate;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiTerms;
+import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BulkScorer;
@@ -53,7 +55,7 @@ final class Matcher {
         this.excluded = excluded;
         this.snapshot = snapshot;
         this.filter = filter;
-        this.searcher = new IndexSearcher(snapshot.reader());
+        this.searcher = filter.statistics().createSearcher();
         searcher.setQueryCache(null);
     }
 
@@ -85,6 +87,11 @@ final class Matcher {
                 && !snapshot.reader().hasDeletions()
                 && snapshot.head().foreignStreams().isEmpty()) {
             bits.set(0, snapshot.reader().maxDoc());
+            PostingsEnum abridged = MultiTerms.getTermPostingsEnum(
+                    snapshot.reader(), Documents.ABRIDGED.field(), Documents.ABRIDGED.bytes(), PostingsEnum.NONE);
+            while (abridged != null && abridged.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+                bits.clear(abridged.docID());
+            }
         } else {
             forEach(query, (doc, _, _) -> bits.set(doc));
         }

@@ -24,7 +24,12 @@ import java.util.stream.Stream;
  * @param offset of the caller's zone in milliseconds, for wall-clock times and for counting days
  */
 record RecordFilter(
-        ReadableRecords readable, long kinds, PeriodFilter period, List<Places.Filter> places, long offset) {
+        ReadableRecords readable,
+        ReadableStatistics statistics,
+        long kinds,
+        PeriodFilter period,
+        List<Places.Filter> places,
+        long offset) {
     private static final int MAX_PLACES = 4;
 
     /** Everything that a caller may read. */
@@ -36,8 +41,10 @@ record RecordFilter(
                         .getOffset()
                         .getTotalSeconds()
                 * 1_000L;
+        ReadableRecords readable = ReadableRecords.load(allowed, snapshot);
         return new RecordFilter(
-                ReadableRecords.load(allowed, snapshot),
+                readable,
+                new ReadableStatistics(snapshot.reader(), readable),
                 Kinds.ALL,
                 new PeriodFilter(Period.ALWAYS, snapshot, zone),
                 List.of(),
@@ -72,6 +79,7 @@ record RecordFilter(
         }
         return new RecordFilter(
                 readable,
+                statistics,
                 andKinds(request, query).kinds(),
                 period.with(narrowed),
                 Stream.concat(
@@ -90,7 +98,7 @@ record RecordFilter(
     }
 
     RecordFilter andKinds(long mask) {
-        return new RecordFilter(readable, kinds & mask, period, places, offset);
+        return new RecordFilter(readable, statistics, kinds & mask, period, places, offset);
     }
 
     boolean matchesAll() {

@@ -73,6 +73,11 @@ public final class TextCandidates {
         return matcher.snapshot();
     }
 
+    /** How common words are among the caller's records. */
+    public ReadableStatistics getStatistics() {
+        return matcher.filter().statistics();
+    }
+
     /** Finds the best matches of a query, and then at most as many more for each of the question's preferences. */
     public List<Integer> findByWords(Query query, int limit, int preferredLimit) throws IOException {
         Query allowed = constrain().add(query, Occur.MUST).build();

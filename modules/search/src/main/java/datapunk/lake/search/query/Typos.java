@@ -64,7 +64,9 @@ final class Typos {
         // With two edits the first letter must be right, which keeps the scan short.
         var candidates = new FuzzyTermsEnum(terms, new Term(Documents.WORDS, word), edits, edits - 1, true);
         for (BytesRef term = candidates.next(); term != null; term = candidates.next()) {
-            similar.add(new Similar(term.utf8ToString(), candidates.docFreq()));
+            String other = term.utf8ToString();
+            similar.add(
+                    new Similar(other, visible.filter().statistics().countRecords(new Term(Documents.WORDS, other))));
         }
         similar.sort(Comparator.comparingInt(Similar::documents).reversed());
         List<String> found = new ArrayList<>();

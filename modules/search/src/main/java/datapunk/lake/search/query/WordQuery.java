@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -288,14 +287,14 @@ final class WordQuery {
 
     /** The limit of BM25 for the plain words: the sum of their IDFs, including those of words that occur nowhere. */
     float computeHighestScore() throws IOException {
-        IndexReader reader = visible.snapshot().reader();
+        ReadableStatistics statistics = visible.filter().statistics();
         double sum = 0;
         for (Word word : ranked) {
             int frequency = 0;
             for (BytesRef stem : Stems.ofQuery(word.text())) {
-                frequency = Math.max(frequency, reader.docFreq(new Term(Documents.STEMS, stem)));
+                frequency = Math.max(frequency, statistics.countRecords(new Term(Documents.STEMS, stem)));
             }
-            sum += Math.log((reader.maxDoc() + 1.0) / (frequency + 0.5));
+            sum += Math.log((statistics.countRecords() + 1.0) / (frequency + 0.5));
         }
         return (float) sum * (ranked.size() <= SHORT_QUERY_WORDS ? 1 + EXACT_BOOST : 1);
     }

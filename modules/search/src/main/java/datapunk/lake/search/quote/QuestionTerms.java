@@ -3,6 +3,7 @@ package datapunk.lake.search.quote;
 import datapunk.lake.bus.search.SearchResults.Correction;
 import datapunk.lake.bus.search.SearchResults.ParsedFilter;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.query.ReadableStatistics;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.syntax.Part;
 import datapunk.lake.search.text.Language;
@@ -17,14 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.util.BytesRef;
 
-/** The words that say what a question is about, each weighted by its rarity in the index. For one request. */
+/** The words that say what a question is about, each weighted by its rarity among the caller's records. For one request. */
 final class QuestionTerms {
     private static final int MAX_TERMS = 20;
     private static final int MIN_PART = 3;
@@ -48,7 +48,7 @@ final class QuestionTerms {
             + " zeit tag jahr kostet kosten gekostet preis zahlen bezahlt betrag adresse gesagt geschrieben geschickt"
             + " nachricht notiz kommt geht findet statt letzte letzten nachste nachsten neue neuen");
 
-    private final IndexReader index;
+    private final ReadableStatistics statistics;
     private final String text;
     private final Language language;
     private final Optional<AnswerType> type;
@@ -57,8 +57,8 @@ final class QuestionTerms {
     private final Set<BytesRef> seen = new HashSet<>();
     private final Map<String, float[]> ratings = new HashMap<>();
 
-    QuestionTerms(ParsedQuery query, List<Correction> typos, IndexReader index) throws IOException {
-        this.index = index;
+    QuestionTerms(ParsedQuery query, List<Correction> typos, ReadableStatistics statistics) throws IOException {
+        this.statistics = statistics;
         text = query.meaning();
         language = detectLanguage(Tokens.sequence(text));
         type = AnswerType.detect(text);
@@ -160,7 +160,8 @@ final class QuestionTerms {
         List<String> parts = language == Language.DE && preference.isEmpty() ? splitCompound(word) : List.of(word);
         for (String part : parts) {
             if (seen.add(Stems.of(part, language))) {
-                double rarity = Math.log(1 + (index.maxDoc() + 1.0) / (Math.max(1, countRecords(part)) + 0.5));
+                double rarity =
+                        Math.log(1 + (statistics.countRecords() + 1.0) / (Math.max(1, countRecords(part)) + 0.5));
                 float weight = (float) rarity
                         * (isCapitalised ? CAPITALISED_FACTOR : 1)
                         * (GENERIC.contains(part) ? GENERIC_SHARE : 1);
@@ -196,7 +197,7 @@ final class QuestionTerms {
     private int countRecords(String word) throws IOException {
         int count = 0;
         for (BytesRef stem : Stems.ofQuery(word)) {
-            count += index.docFreq(new Term(Documents.STEMS, stem));
+            count += statistics.countRecords(new Term(Documents.STEMS, stem));
         }
         return count;
     }

@@ -66,10 +66,7 @@ public final class QuoteFinder {
     public QuoteFinder(TextCandidates candidates, RequestScope scope) throws IOException {
         this.candidates = candidates;
         this.scope = scope;
-        terms = new QuestionTerms(
-                candidates.getQuery(),
-                candidates.listCorrections(),
-                candidates.getSnapshot().reader());
+        terms = new QuestionTerms(candidates.getQuery(), candidates.listCorrections(), candidates.getStatistics());
     }
 
     /** Whether a request is for the first page of a question, or of keywords that name a fact. */

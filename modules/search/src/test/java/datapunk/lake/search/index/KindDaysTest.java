@@ -57,7 +57,7 @@ class KindDaysTest {
                 var writer = new IndexWriter(directory, new IndexWriterConfig().setMaxBufferedDocs(1_500))) {
             var documents = new Documents();
             for (FeedItem item : items) {
-                writer.addDocument(documents.of(item));
+                writer.addDocument(documents.of(item, item, Editions.list(item).getFirst()));
             }
             try (var reader = DirectoryReader.open(writer)) {
                 for (long day = 0; day < DAYS + 100; day += 50) {

@@ -90,7 +90,7 @@ public final class PositionRedactor {
             members.remove("title");
         }
         if (isPost || item.kind().isInConversation()) {
-            texts = withoutSharedPlaces(texts, members.remove("isLocation") != null);
+            texts = MapLinks.remove(texts, members.remove("isLocation") != null);
             changed |= !texts.equals(item.texts());
         }
         if (item.kind() == ObservationKind.BOOKING) {
@@ -124,19 +124,6 @@ public final class PositionRedactor {
                 object(members),
                 item.parent(),
                 item.position()));
-    }
-
-    /** A message that is only a location loses its whole text, which may name the place. */
-    private static Texts withoutSharedPlaces(Texts texts, boolean isLocation) {
-        String body = MapLinks.remove(texts.body());
-        return new Texts(
-                texts.title(),
-                isLocation ? "" : body.equals(texts.body()) ? body : body.strip(),
-                texts.people(),
-                texts.links().stream()
-                        .filter(link -> !isLocation && !MapLinks.isPlace(link))
-                        .toList(),
-                texts.media());
     }
 
     /** The text of a booking lists its addresses, stations or the fields of its pass, and then its seller and reference. */

@@ -132,7 +132,8 @@ public final class Schema {
             "V117_rewritten_files",
             "V118_hidden_readings",
             "V119_chat_context",
-            "V120_shown_places");
+            "V120_shown_places",
+            "V121_unwanted_statements");
 
     private Schema() {}
 

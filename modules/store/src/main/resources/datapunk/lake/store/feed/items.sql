@@ -44,7 +44,7 @@ select i.n::int, i.stream, i.day, i.start, i.id,
                  from jsonb_each_text(i.attributes)
                  where value is not null and lower(key) in (
                      'service', 'direction', 'system', 'sender', 'senderaddress', 'addresses', 'from', 'in-reply-to',
-                     'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call'))
+                     'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call', 'islocation'))
             when %2$s and s.kind = 'media' and i.attributes ? 'picture' then array['picture:' || (i.attributes ->> 'picture')]
             when %2$s and s.kind = 'watch' then
            array[concat('medium:', coalesce(i.attributes ->> 'medium', i.attributes ->> 'header')),
@@ -66,6 +66,7 @@ select i.n::int, i.stream, i.day, i.start, i.id,
        end
        || case when %2$s and s.kind in ('call', 'watch', 'event') and i.t_end > i.start and isfinite(i.t_end)
                then array['millis:' || (1000 * extract(epoch from i.t_end - i.start))::bigint] end
+       || case when %2$s and s.kind = 'document' and i.attributes ? 'possibleStatement' then array['statement:true'] end
        || case when %2$s and coalesce(e.day, e.created) is not null then array['date:' || mail_millis(coalesce(e.day, e.created))] end,
        case when %2$s and i.text_hashes is not null then
            array(select unnest(array[d.number::text,

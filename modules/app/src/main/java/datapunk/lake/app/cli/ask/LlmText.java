@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.ask;
 
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -57,17 +58,40 @@ final class LlmText {
 
     /** Returns what a question sends, and where. */
     static List<String> describeDisclosure(JsonObject model, List<String> kinds) {
-        return List.of(
+        List<String> lines = new ArrayList<>(List.of(
                 "Each time you ask, the lake sends the following to " + identify(model) + ", " + describeLocation(model)
                         + ":",
                 "  - your question and earlier turns, today's date and your time zone",
                 "  - these kinds of data with their first and last dates: " + String.join(", ", kinds),
-                "  - whatever the model looks up in these kinds, such as the whole text of a record",
-                "Text is not redacted, so an email can reveal places or health, for example.",
+                "  - whatever the model looks up in these kinds, including other people's names and words:"));
+        kinds.stream()
+                .flatMap(kind -> KindGroup.of(kind).stream())
+                .forEach(kind -> lines.add("      " + kind.code() + ": " + describeContents(kind)));
+        lines.add("Text is not redacted, so an email can reveal places or health, for example.");
+        lines.add(
                 model.getString("location").equals("internet")
                         ? "The operator of that server can read and keep all of this."
-                        : "That server may pass it on, as Ollama does with its cloud models.",
-                "The lake stores no conversations. Its audit log names each tool that the model calls.");
+                        : "That server may pass it on, as Ollama does with its cloud models.");
+        lines.add("The lake stores no conversations. Its audit log names each tool that the model calls.");
+        return lines;
+    }
+
+    private static String describeContents(KindGroup kind) {
+        return switch (kind) {
+            case PLACES -> "places, addresses, homes, trips, check-ins, time zones and shared locations";
+            case HEALTH -> "steps, heart rate, weight, sleep, workouts and other measurements";
+            case PHOTOS -> "names, captions, albums, people, subjects and text in screenshots, but no pictures";
+            case MAIL -> "emails with their attachments and addresses, also spam, and comments";
+            case CHATS -> "messages, calls, numbers, and the documents and contacts sent in chats";
+            case POSTS -> "your posts";
+            case APPOINTMENTS -> "appointments and tasks with their venues and participants";
+            case CONTACTS -> "names, numbers, addresses, birthdays and notes";
+            case WEB -> "pages, searches, what you watched and listened to, and your use of apps";
+            case DOCUMENTS -> "your diary, your notes, imported notes and the text of your files";
+            case DEVICES -> "settings, apps, battery levels, smart-home states and sign-ins with IP addresses";
+            case MONEY -> "payments, purchases, and the bank statements within the other kinds";
+            case BOOKINGS -> "flights, trains, hotels and tickets with addresses, prices and references";
+        };
     }
 
     /** Returns a command without the {@code --account} of the running one, which would make it fail. */

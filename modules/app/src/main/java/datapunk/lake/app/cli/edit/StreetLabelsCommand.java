@@ -22,7 +22,8 @@ final class StreetLabelsCommand implements Runnable {
     @Option(
             names = "--allow",
             paramLabel = "HOST",
-            description = "Look up your places on the lake's tile server, which learns their areas.")
+            description =
+                    "Look up your places on the lake's tile server, which learns their areas and the lake's IP address.")
     private @Nullable String host;
 
     @Option(names = "--stop", description = "Stop using the tile server. Labels are kept.")

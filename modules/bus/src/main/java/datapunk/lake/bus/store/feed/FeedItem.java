@@ -43,6 +43,16 @@ public record FeedItem(
         return tags.envelope().containsKey("positions");
     }
 
+    /** Whether it is a table that may be a bank statement. This is known only if its texts were requested. */
+    public boolean mayBeStatement() {
+        return tags.envelope().containsKey("statement");
+    }
+
+    /** Whether it is a message that only shares a location. This is known only if its texts were requested. */
+    public boolean isLocation() {
+        return tags.envelope().containsKey("islocation");
+    }
+
     /** Whether it belongs to places although its kind does not. This is known only if its texts were requested. */
     public boolean isAboutPlaces() {
         return tags.envelope().containsKey("places");

@@ -8,6 +8,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddTrip;
 import datapunk.lake.model.correction.DateRange;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.store.query.scan.RowBatches;
@@ -26,6 +27,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Answers what the person did. */
 public final class LifeAnswer {
@@ -134,7 +136,7 @@ public final class LifeAnswer {
     }
 
     private static Answer years(LakeSnapshot snapshot, Question.Life question) {
-        List<JsonObject> years = OverviewAnswer.overview(snapshot, ZoneOffset.UTC, true)
+        List<JsonObject> years = OverviewAnswer.overview(snapshot, ZoneOffset.UTC, Set.of(KindGroup.values()))
                 .map(overview -> new JsonObject(overview)
                         .getJsonArray("years").stream()
                                 .map(JsonObject.class::cast)

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.life.Position;
 import io.vertx.sqlclient.Row;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -25,15 +27,13 @@ final class OtherDays {
     private static final int FIRST_DAY = (int) LocalDate.of(1900, 1, 2).toEpochDay();
 
     /** Photos have a query of their own, and a booking says nothing about what happened on its day. */
-    private static final String[] ENTRIES = ObservationKind.ENTRIES.stream()
+    private static final List<ObservationKind> ENTRIES = ObservationKind.ENTRIES.stream()
             .filter(kind -> kind != ObservationKind.MEDIA && kind != ObservationKind.BOOKING)
-            .map(ObservationKind::code)
-            .toArray(String[]::new);
+            .toList();
 
-    private static final Set<String> MONEY = Set.of(ObservationKind.PAYMENT.code(), ObservationKind.PURCHASE.code());
-
-    private static final String[] HEALTH =
-            LifePart.HEALTH.stream().map(ObservationKind::code).toArray(String[]::new);
+    /** The groups of what {@link #addDates} reads. A document may be a statement, or have come with a chat. */
+    private static final Set<KindGroup> DATED =
+            Set.of(KindGroup.APPOINTMENTS, KindGroup.DOCUMENTS, KindGroup.MONEY, KindGroup.CHATS);
 
     /** Some photos that were taken at one position, and the time of one of them. */
     record Sighting(Position position, int photos, long time) {}
@@ -70,19 +70,30 @@ final class OtherDays {
         return days;
     }
 
-    /** The same, with the days that have only other entries, health data, documents or a note. */
-    NavigableMap<Integer, List<Sighting>> findAll(boolean withMoney) {
-        String[] kinds = Stream.of(ENTRIES)
-                .filter(kind -> withMoney || !MONEY.contains(kind))
-                .toArray(String[]::new);
-        inGaps("other_entries", kinds).forEach(row -> add(readDay(row)));
-        for (Row run : inGaps("other_measurements", HEALTH)) {
+    /** The same, with the days that have only other entries, health data, documents or a note, as far as readable. */
+    NavigableMap<Integer, List<Sighting>> findAll(Set<KindGroup> readable) {
+        inGapsOfKinds("other_entries", ENTRIES, readable).forEach(row -> add(readDay(row)));
+        for (Row run : inGapsOfKinds("other_measurements", LifePart.HEALTH, readable)) {
             IntStream.rangeClosed(dayOf(run.getLong(0)), dayOf(run.getLong(1))).forEach(this::add);
         }
-        NotesAnswer.listDays(snapshot).forEach(date -> addUnlessAhead((int) date.toEpochDay()));
-        findPhotos();
-        addDates();
+        if (readable.contains(KindGroup.DOCUMENTS)) {
+            NotesAnswer.listDays(snapshot).forEach(date -> addUnlessAhead((int) date.toEpochDay()));
+        }
+        if (readable.contains(KindGroup.PHOTOS)) {
+            findPhotos();
+        }
+        if (readable.containsAll(DATED)) {
+            addDates();
+        }
         return days;
+    }
+
+    private Iterable<Row> inGapsOfKinds(String query, Collection<ObservationKind> kinds, Set<KindGroup> readable) {
+        String[] codes = kinds.stream()
+                .filter(kind -> readable.contains(KindGroup.of(kind)))
+                .map(ObservationKind::code)
+                .toArray(String[]::new);
+        return codes.length == 0 ? List.of() : inGaps(query, codes);
     }
 
     /**

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.life.OtherDays.Sighting;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -31,7 +32,7 @@ public final class OverviewAnswer {
     /** The overview, or null as long as no day has been worked out. */
     public static Answer of(LakeSnapshot snapshot, Question.Overview question) {
         Optional<String> overview = question.zone().isPresent()
-                ? overview(snapshot, ZoneId.of(question.zone().get()), question.withMoney())
+                ? overview(snapshot, ZoneId.of(question.zone().get()), Set.copyOf(question.readable()))
                 : stored(snapshot);
         return JsonAnswer.of(snapshot, out -> {
             out.writeFieldName("life");
@@ -84,14 +85,14 @@ public final class OverviewAnswer {
         return Optional.ofNullable(snapshot.rows("overview").iterator().next().getString(0));
     }
 
-    static Optional<String> overview(LakeSnapshot snapshot, ZoneId viewer, boolean withMoney) {
+    static Optional<String> overview(LakeSnapshot snapshot, ZoneId viewer, Set<KindGroup> readable) {
         Row row = snapshot.rows("overview").iterator().next();
         Optional<String> stored = Optional.ofNullable(row.getString(0));
         if (stored.isEmpty() && row.getBoolean(1)) {
             return stored;
         }
         var supplement = new OverviewSupplement(new JsonObject(stored.orElse(EMPTY)));
-        var others = new OtherDays(snapshot, supplement.coveredDays(), viewer).findAll(withMoney);
+        var others = new OtherDays(snapshot, supplement.coveredDays(), viewer).findAll(readable);
         if (others.isEmpty()) {
             return stored;
         }

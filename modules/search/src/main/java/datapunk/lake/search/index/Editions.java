@@ -1,0 +1,101 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.MapLinks;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Texts;
+import datapunk.lake.model.kind.BankStatements;
+import datapunk.lake.model.kind.ForeignParts;
+import datapunk.lake.model.kind.KindGroup;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A record with {@link ForeignParts} has a document for each selection of them, and a caller sees exactly one: that
+ * without the parts which it may not read. So neither a match nor a count depends on those. A file that is such a part
+ * has only its whole edition.
+ *
+ * <p>Parts are given as masks, with a bit for each of {@link ForeignParts#GROUPS}.
+ */
+public final class Editions {
+    /** The mask of all parts. */
+    static final int ALL = (1 << ForeignParts.GROUPS.size()) - 1;
+
+    private static final int MONEY = 1 << ForeignParts.GROUPS.indexOf(KindGroup.MONEY);
+    private static final int PLACES = 1 << ForeignParts.GROUPS.indexOf(KindGroup.PLACES);
+
+    /** The parts that a record has, and those of them that one of its documents lacks. */
+    record Edition(int parts, int omitted) {}
+
+    private static final List<Edition> PLAIN = List.of(new Edition(0, 0));
+
+    private Editions() {}
+
+    /** The parts that a caller may not read. */
+    public static int findWithheld(Set<KindGroup> allowed) {
+        return (allowed.contains(KindGroup.MONEY) ? 0 : MONEY) | (allowed.contains(KindGroup.PLACES) ? 0 : PLACES);
+    }
+
+    /** Lists the editions of a record, the whole one first. */
+    static List<Edition> list(FeedItem item) {
+        if (isStatementFile(item) || isMapPin(item)) {
+            return List.of(new Edition(isMapPin(item) ? PLACES : MONEY, 0));
+        }
+        if (item.kind() == ObservationKind.DOCUMENT
+                || (!ForeignParts.occurIn(item.kind()) && item.files().isEmpty())) {
+            return PLAIN;
+        }
+        int parts = IntStream.of(MONEY, PLACES).filter(part -> has(item, part)).sum();
+        return IntStream.rangeClosed(0, parts)
+                .filter(omitted -> (omitted & ~parts) == 0)
+                .mapToObj(omitted -> new Edition(parts, omitted))
+                .toList();
+    }
+
+    private static boolean has(FeedItem item, int part) {
+        FeedItem without = omit(item, part);
+        return !without.texts().equals(item.texts())
+                || without.files().size() < item.files().size();
+    }
+
+    private static boolean isStatementFile(FeedItem item) {
+        return item.kind() == ObservationKind.DOCUMENT
+                && (item.mayBeStatement() || BankStatements.occurIn(item.texts().body()) || has(item, MONEY));
+    }
+
+    /** An iPhone shares a location as a contact with a map link, and without an email address. */
+    private static boolean isMapPin(FeedItem item) {
+        return item.kind() == ObservationKind.CONTACT
+                && item.texts().links().stream().anyMatch(MapLinks::isPlace)
+                && item.texts().people().stream().noneMatch(name -> name.contains("@"));
+    }
+
+    /** Returns a record without some parts. Its version differs by their mask. */
+    static FeedItem omit(FeedItem item, int parts) {
+        if (parts == 0) {
+            return item;
+        }
+        Texts texts = item.texts();
+        for (int bit = 0; bit < ForeignParts.GROUPS.size(); bit++) {
+            if ((parts & (1 << bit)) != 0) {
+                texts = ForeignParts.remove(ForeignParts.GROUPS.get(bit), item.kind(), texts, item.isLocation());
+            }
+        }
+        return new FeedItem(
+                item.key(),
+                item.version() ^ parts,
+                item.kind(),
+                item.feed(),
+                item.wallClock(),
+                texts,
+                item.files().stream()
+                        .filter(file -> (parts & MONEY) == 0 || !BankStatements.occurIn(file.text()))
+                        .toList(),
+                item.labels(),
+                item.tags(),
+                item.cell(),
+                item.userCell(),
+                item.isAudio());
+    }
+}
