@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.sample.PdfWriter;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +31,7 @@ class ForeignPartsIT {
     private static final Pattern MARK = Pattern.compile("Zq[a-z]+|47\\.1234");
     private static final Set<String> PLAIN = Set.of("Zqbody", "Zqchat", "Zqmeet", "Zqnote", "Zqrecipe");
     private static final Set<String> STATEMENTS =
-            Set.of("Zqattached", "Zqcard", "Zqinline", "Zqmailed", "Zqpdf", "Zqsent", "Zqshort");
+            Set.of("Zqattached", "Zqcard", "Zqdiary", "Zqinline", "Zqmailed", "Zqpdf", "Zqsent", "Zqshort");
     private static final Set<String> LOCATIONS = Set.of("47.1234", "Zqvenue");
 
     private static final String CHAT = """
@@ -131,6 +132,25 @@ class ForeignPartsIT {
         assertEquals(findMarks(List.of(PLAIN, LOCATIONS).toString()), findMarks(stored));
 
         load(archive);
+        MemberLake.json(
+                201,
+                new MemberLake(lake)
+                        .send(
+                                lake.key(),
+                                "POST",
+                                "/api/corrections",
+                                JsonObject.of(
+                                                "corrections",
+                                                List.of(JsonObject.of(
+                                                        "kind",
+                                                        "set-note",
+                                                        "subject",
+                                                        "day",
+                                                        "date",
+                                                        "2019-04-20",
+                                                        "text",
+                                                        writeTable("Zqdiary"))))
+                                        .encode()));
         String narrow = assertReads(List.of(PLAIN), "chats", "documents", "mail");
         String withMoney = assertReads(List.of(PLAIN, STATEMENTS), "money", "chats", "documents", "mail");
         assertReads(List.of(PLAIN, LOCATIONS), "places", "chats", "documents", "mail");
@@ -139,6 +159,6 @@ class ForeignPartsIT {
                 JsonObject.of("chat", 4, "document", 5, "message", 1, "note", 1, "payment", 1),
                 countRecords(withMoney));
         JsonObject whole = keys.call(lake.key(), "search", JsonObject.of("kinds", List.of("chat", "note", "message")));
-        assertEquals(6, whole.getJsonArray("results").size());
+        assertEquals(7, whole.getJsonArray("results").size());
     }
 }

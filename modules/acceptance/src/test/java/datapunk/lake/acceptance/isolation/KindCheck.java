@@ -1,5 +1,6 @@
 package datapunk.lake.acceptance.isolation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Asks everything with a key for some kinds, imports records of all other kinds, and expects the same responses. */
+/** Asks everything with a key for some kinds, imports records of all other kinds for the same days, and expects the same responses. */
 record KindCheck(Household household, Account member) {
     /** Each kind is in three of the keys, and no two kinds in the same three. So for any two, some key has only the first. */
     static final int ROUNDS = 6;
@@ -54,11 +55,17 @@ record KindCheck(Household household, Account member) {
         String key = "{'name':'Round " + round + "','kinds':" + new JsonArray(kinds) + "}";
         member.put("narrowKey", member.own("POST /api/keys", key).at("/key"));
         member.put("newYear", 2001 + round);
+        byte[] archive = createArchive(round);
+        String[] others = Stream.of(KindGroup.values())
+                .map(KindGroup::code)
+                .filter(kind -> !kinds.contains(kind))
+                .toArray(String[]::new);
+        Belongings.load(member, round + ".zip", archive, others);
         household.settle(member);
         Map<Request, String> before = askEverything();
         String all = member.own("GET /api/search?q={word}").body();
 
-        Belongings.load(member, round + ".zip", createArchive(round), kinds.toArray(String[]::new));
+        Belongings.load(member, round + ".zip", archive, kinds.toArray(String[]::new));
         household.settle(member);
 
         assertNotEquals(all, member.own("GET /api/search?q={word}").body());
@@ -76,7 +83,10 @@ record KindCheck(Household household, Account member) {
         author.put("year", 1991 + round);
         author.put("lat", 7.1234 + 3 * round);
         author.put("lon", 5.4321 + 6 * round);
-        return Life.archive(author, 2001 + round);
+        // Its time has no zone, so the timeline would shift it.
+        byte[] chat = author.fill("13/04/" + (2001 + round) + ", 09:15 - Holm: Tea with {mark}\n")
+                .getBytes(UTF_8);
+        return Life.zip(Map.of("life.zip", Life.archive(author, 2001 + round), "WhatsApp Chat with Holm.txt", chat));
     }
 
     private Map<Request, String> askEverything() {

@@ -2,6 +2,8 @@ package datapunk.lake.bus.store;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.kind.ForeignParts;
+import datapunk.lake.model.kind.KindGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,8 +31,15 @@ public final class EntryQuestions {
      *
      * @param period what overlaps it
      * @param zone time zone of times without one on days when the user's zone is unknown, such as {@code Europe/Berlin}
+     * @param withheld those of {@link ForeignParts#GROUPS} that the caller may not read. The texts lack their parts.
+     *     Without places, all times without a zone are read in the given one.
      */
-    public record Entries(Owner owner, Period period, String zone) implements Question {
+    public record Entries(Owner owner, Period period, String zone, List<KindGroup> withheld) implements Question {
+        /** For a caller who may read everything. */
+        public Entries(Owner owner, Period period, String zone) {
+            this(owner, period, zone, List.of());
+        }
+
         @Override
         public Scope scope() {
             return SCOPE;

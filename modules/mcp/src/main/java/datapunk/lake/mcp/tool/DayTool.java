@@ -107,8 +107,9 @@ public final class DayTool {
                     .filter(note -> note.getString("subject").equals("day"))
                     .forEach(note -> items.add(note(note)));
         }
-        List<JsonObject> entries =
-                Results.objects(view.query(new EntryQuestions.Entries(view.owner(), period, zone.getId())), "entries");
+        List<JsonObject> entries = Results.objects(
+                view.query(new EntryQuestions.Entries(view.owner(), period, zone.getId(), view.listWithheld())),
+                "entries");
         view.selectReadable(wanted.test("sleep") ? withNights(entries) : entries).stream()
                 .filter(entry -> kinds.isEmpty() || kinds.contains(entry.getString("kind")))
                 .forEach(entry -> items.add(entry(entry)));
@@ -120,35 +121,7 @@ public final class DayTool {
                 .put("date", arguments.required("date"))
                 .put("zone", zone.getId())
                 .put("total_by_kind", new JsonObject(new TreeMap<>(counts)));
-        PAGING.add(result, "items", items.stream().map(Item::json).toList(), arguments);
-        if (view.lacksParts()) {
-            Results.objects(result, "items").forEach(this::removeUnreadableParts);
-        }
-        return result;
-    }
-
-    /** An excerpt may end within a statement or a map link, so the whole text decides. */
-    private void removeUnreadableParts(JsonObject item) {
-        ObservationKind kind = ObservationKind.of(item.getString("kind")).orElseThrow();
-        String excerpt = item.getString("text", "");
-        if (!ForeignParts.occurIn(kind) || excerpt.isEmpty()) {
-            return;
-        }
-        if (!item.containsKey("id")) {
-            item.put("text", view.selectReadable(kind, excerpt, false));
-            return;
-        }
-        var question = new EntryQuestions.Entry(view.owner(), item.getString("id"), zone.getId());
-        for (JsonObject record : Results.objects(view.query(question), "statements")) {
-            String whole = record.getString("text", "");
-            boolean isLocation =
-                    record.getJsonObject("attributes", JsonObject.of()).containsKey("isLocation");
-            String readable = view.selectReadable(kind, whole, isLocation);
-            if (!readable.equals(whole)) {
-                item.remove("text");
-                Results.putText(item, "text", readable);
-            }
-        }
+        return PAGING.add(result, "items", items.stream().map(Item::json).toList(), arguments);
     }
 
     /** Gives each sleep entry the figures of its night. A night that began on an earlier day may have no entry. */
@@ -199,9 +172,10 @@ public final class DayTool {
     /** The user's own note on a day. It has no ID to read more with, so its text is whole. */
     private Item note(JsonObject note) {
         String date = note.getString("date");
+        String text = ForeignParts.remove(view.listWithheld(), ObservationKind.NOTE, note.getString("text"), false);
         return new Item(
                 LocalDate.parse(date).atStartOfDay(zone).toInstant(),
-                JsonObject.of("kind", "note", "date", date, "text", note.getString("text")));
+                JsonObject.of("kind", "note", "date", date, "text", text));
     }
 
     private Item entry(JsonObject entry) {

@@ -14,7 +14,6 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
-import datapunk.lake.model.Texts;
 import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.kind.PlaceRecords;
@@ -140,18 +139,9 @@ public final class LakeView {
         return bus.ask(SearchApi.SEARCH, search, request).await();
     }
 
-    /** Whether the caller lacks a group that the texts of other records may have parts of. */
-    boolean lacksParts() {
-        return !allowed.containsAll(ForeignParts.GROUPS);
-    }
-
-    /** Returns the text of a record without the {@link ForeignParts} that the caller may not read. */
-    String selectReadable(ObservationKind kind, String text, boolean isLocation) {
-        Texts texts = Texts.of("", text);
-        for (KindGroup group : ForeignParts.GROUPS) {
-            texts = allows(group) ? texts : ForeignParts.remove(group, kind, texts, isLocation);
-        }
-        return texts.body();
+    /** The groups whose {@link ForeignParts} the caller may not read. */
+    List<KindGroup> listWithheld() {
+        return ForeignParts.listWithheld(allowed);
     }
 
     /** All pages of a list of the timeline. */

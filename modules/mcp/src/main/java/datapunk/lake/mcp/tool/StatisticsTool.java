@@ -52,7 +52,7 @@ public final class StatisticsTool {
     /** Only search knows which files are statements or have positions. */
     private static void countFiles(LakeView view, JsonObject records) {
         for (String kind : FILES) {
-            if (view.lacksParts() && records.getLong(kind, 0L) > 0) {
+            if (!view.listWithheld().isEmpty() && records.getLong(kind, 0L) > 0) {
                 records.put(kind, view.searchFirst(kind, Sort.NEWEST).counts().total());
             }
         }

@@ -46,6 +46,20 @@ public final class ForeignParts {
         return WRITTEN.contains(kind);
     }
 
+    /** Lists those of the {@link #GROUPS} that a caller may not read. */
+    public static List<KindGroup> listWithheld(Set<KindGroup> allowed) {
+        return GROUPS.stream().filter(group -> !allowed.contains(group)).toList();
+    }
+
+    /** Returns the text of a record without the parts of some groups. */
+    public static String remove(List<KindGroup> groups, ObservationKind kind, String text, boolean isLocation) {
+        Texts texts = Texts.of("", text);
+        for (KindGroup group : groups) {
+            texts = remove(group, kind, texts, isLocation);
+        }
+        return texts.body();
+    }
+
     /**
      * Returns the texts of a record without the parts of one of the {@link #GROUPS}.
      *

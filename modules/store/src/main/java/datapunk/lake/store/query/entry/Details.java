@@ -134,6 +134,11 @@ record Details(
         return with(first(sources, Details::text), first(sources, Details::point), isPositionDeleted);
     }
 
+    /** The same with the beginning of another text. */
+    Details withText(String other) {
+        return with(brief(other), point, isPositionDeleted);
+    }
+
     /** The same with its position deleted. */
     Details withoutPosition() {
         return with(text, "", true);

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Answers what was read, written, seen and done in some days, in brief: each thing once, whoever states it. */
 public final class EntriesAnswer {
@@ -41,10 +43,16 @@ public final class EntriesAnswer {
             throw Fault.user("period-too-long", "Request at most " + MOST_DAYS + " days at a time.")
                     .exception();
         }
-        var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
+        ZoneId zone = ZoneId.of(question.zone());
+        Whereabouts whereabouts = question.withheld().contains(KindGroup.PLACES)
+                ? Whereabouts.createUnknown(zone)
+                : new Whereabouts(snapshot, period, zone);
+        var excerpts = new ReadableExcerpts(snapshot, question.withheld());
         try (var budget = new EntryMemory()) {
-            return answer(
-                    snapshot, new ArrayDeque<>(Things.in(snapshot, period, whereabouts, budget)), whereabouts, budget);
+            Deque<List<Told>> things = Things.in(snapshot, period, whereabouts, budget).stream()
+                    .map(excerpts::abridge)
+                    .collect(Collectors.toCollection(ArrayDeque::new));
+            return answer(snapshot, things, whereabouts, budget);
         }
     }
 

@@ -38,6 +38,11 @@ final class Whereabouts {
         this.viewer = viewer;
     }
 
+    /** Knows nothing, for a caller who must not learn where the user was. */
+    static Whereabouts createUnknown(ZoneId viewer) {
+        return new Whereabouts((_, _) -> List.of(), new Period(0, 0), viewer);
+    }
+
     /** Loads the stays around each of some instants with one statement. */
     static Map<Long, Whereabouts> loadAround(LakeSnapshot snapshot, List<Long> instants, ZoneId viewer) {
         Map<Long, Whereabouts> all = new TreeMap<>();

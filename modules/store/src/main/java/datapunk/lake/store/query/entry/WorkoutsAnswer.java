@@ -57,7 +57,7 @@ public final class WorkoutsAnswer {
             answer.loadStays(page);
         }
         Positions positions = EntriesAnswer.positions(snapshot, workouts);
-        var unknown = new Whereabouts((_, _) -> List.of(), new Period(0, 0), ZoneId.of(question.zone()));
+        Whereabouts unknown = Whereabouts.createUnknown(ZoneId.of(question.zone()));
         return JsonAnswer.of(snapshot, out -> {
             out.writeArrayFieldStart("workouts");
             for (List<Told> workout : page) {
