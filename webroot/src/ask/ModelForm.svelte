@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { type Fault, type LanguageModel, type LanguageModelSettings, saveLanguageModel, testLanguageModel, toFault } from '../api/ask'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft, hasCredentials } from '../state/form-draft.svelte'
   import { w } from '../words'
   import { duration } from '../words/format'
   import { askStatus } from './conversation.svelte'
@@ -20,10 +21,12 @@
   ]
   const id = $props.id()
   let form: HTMLFormElement
-  let { url, model, contextTokens } = $state(untrack(() => saved) ?? { url: '', model: '', contextTokens: MIN_CONTEXT })
+  const draft = new FormDraft('language-model', () => ({ url: saved?.url ?? '', model: saved?.model ?? '', contextTokens: saved?.contextTokens ?? MIN_CONTEXT }), {
+    isSecret: (field, value) => field === 'url' && hasCredentials(value),
+  })
+  const { url, model, contextTokens } = $derived(draft.values)
   let key = $state('')
   let dropsKey = $state(false)
-  let isSaving = $state(false)
   let runningTest = $state.raw<AbortController | undefined>()
   let passedMillis = $state<number | undefined>()
   let fault = $state.raw<Fault | undefined>()
@@ -62,27 +65,25 @@
 
   async function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    if (isSaving) return
     clearOutcome()
-    isSaving = true
-    try {
-      askStatus.set(await saveLanguageModel(settings))
-      onclose()
-    } catch (e) {
-      fault = toFault(e)
-    }
-    isSaving = false
+    const explain = (refusal: unknown) => ((fault = toFault(refusal)), '')
+    if (await draft.save(async () => askStatus.set(await saveLanguageModel(settings)), explain)) onclose()
+  }
+
+  function cancel() {
+    draft.discard()
+    onclose()
   }
 </script>
 
 <form bind:this={form} {onsubmit} aria-label={w.ask.title} tabindex="-1" {@attach (element) => element.focus()} data-testid="model-form">
   <p class="dim">{s.about}</p>
   <div class="presets" role="group" aria-label={s.presets}>
-    {#each PRESETS as each (each.name)}<button type="button" class="chip" aria-pressed={each === preset} onclick={() => (url = each.url)}>{each.name}</button>{/each}
+    {#each PRESETS as each (each.name)}<button type="button" class="chip" aria-pressed={each === preset} onclick={() => (draft.values.url = each.url)}>{each.name}</button>{/each}
   </div>
-  <label>{s.url}<input class="input" type="url" bind:value={url} maxlength="500" autocomplete="off" aria-describedby="{id}-url" required /></label>
+  <label>{s.url}<input class="input" type="url" bind:value={draft.values.url} maxlength="500" autocomplete="off" aria-describedby="{id}-url" required /></label>
   <p class="dim small" id="{id}-url">{preset?.hint ?? s.urlHint} {s.localhost}</p>
-  <label>{s.name}<input class="input" bind:value={model} maxlength="200" autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby="{id}-name" required /></label>
+  <label>{s.name}<input class="input" bind:value={draft.values.model} maxlength="200" autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby="{id}-name" required /></label>
   <p class="dim small" id="{id}-name">{s.nameHint}</p>
   <label>{s.key}<input class="input" type="password" bind:value={key} maxlength="2000" autocomplete="off" aria-describedby="{id}-key" /></label>
   <p class="dim small" id="{id}-key">{keyHint}</p>
@@ -91,15 +92,16 @@
     <summary class="link">{s.advanced}</summary>
     <label>
       {s.context}
-      <input class="input" type="number" bind:value={contextTokens} min={MIN_CONTEXT} max={MAX_CONTEXT} aria-describedby="{id}-context" required oninvalid={(e) => e.currentTarget.closest('details')?.setAttribute('open', '')} />
+      <input class="input" type="number" bind:value={draft.values.contextTokens} min={MIN_CONTEXT} max={MAX_CONTEXT} aria-describedby="{id}-context" required oninvalid={(e) => e.currentTarget.closest('details')?.setAttribute('open', '')} />
     </label>
     <p class="dim small" id="{id}-context">{s.contextHint}</p>
   </details>
   {#if saved && (!isSameAddress || settings.model !== saved.model)}<p>{s.resetsConsent}</p>{/if}
+  <SaveStatus {draft} />
   <p class="actions">
-    <button class="button primary" aria-busy={isSaving}>{w.save}</button>
+    <button class="button primary" aria-busy={draft.isSaving}>{w.save}</button>
     <button type="button" class="button" onclick={() => (runningTest ? clearOutcome() : test())} data-testid="model-test">{runningTest ? s.cancelTest : s.test}</button>
-    <button type="button" class="button" onclick={onclose}>{w.cancel}</button>
+    <button type="button" class="button" onclick={cancel}>{w.cancel}</button>
   </p>
   <p class={['small', { dim: passedMillis === undefined }]} role="status" data-testid="model-test-status">
     {#if runningTest}{s.testing}{:else if passedMillis !== undefined}{s.passed(duration(Math.max(0.1, passedMillis / 1000)))}{:else if !fault}{s.testHint}{/if}

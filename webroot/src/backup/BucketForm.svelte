@@ -1,16 +1,19 @@
 <script lang="ts">
   import type { Bucket } from '../api/backups'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft, hasCredentials } from '../state/form-draft.svelte'
   import { w } from '../words'
 
-  /** The address and the keys of a bucket. The server never returns them, so the form always starts empty. */
-  let { isBusy, onchoose }: { isBusy: boolean; onchoose: (bucket: Bucket) => void } = $props()
+  /** The address and the keys of a bucket. The server never returns them, so the form starts empty. */
+  let { isBusy, onchoose }: { isBusy: boolean; onchoose: (bucket: Bucket) => Promise<boolean> } = $props()
   const s = w.settings.backup.bucket
-  const bucket = $state({ url: '', accessKey: '', secretKey: '', endpoint: '', region: '' })
+  const draft = new FormDraft('backup-bucket', () => ({ url: '', accessKey: '', secretKey: '', endpoint: '', region: '' }), { isSecret: (field, value) => field.endsWith('Key') || hasCredentials(value) })
+  const bucket = draft.values
   const PLAIN = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false } as const
 
-  function onsubmit(e: SubmitEvent) {
+  async function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    onchoose({ ...bucket })
+    if (await onchoose({ ...bucket })) draft.discard()
   }
 </script>
 
@@ -21,6 +24,7 @@
   <label>{s.secretKey}<input class="input" type="password" bind:value={bucket.secretKey} required autocomplete="off" /></label>
   <label>{s.endpoint}<input class="input" type="url" bind:value={bucket.endpoint} placeholder="https://s3.example.com" {...PLAIN} /></label>
   <label>{s.region}<input class="input" bind:value={bucket.region} placeholder="eu-central-1" {...PLAIN} /></label>
+  <SaveStatus {draft} />
   <p><button class="button primary" aria-disabled={isBusy}>{isBusy ? s.testing : s.use}</button></p>
 </form>
 

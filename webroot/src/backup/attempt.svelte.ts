@@ -12,15 +12,19 @@ export class Attempt {
   /** The server's own explanation, in English, where it says more. */
   detail = $state('')
 
-  async run(action: () => Promise<unknown>): Promise<void> {
-    if (this.isBusy) return
+  /** Returns whether the action has succeeded. */
+  async run(action: () => Promise<unknown>): Promise<boolean> {
+    if (this.isBusy) return false
     ;[this.isBusy, this.problem, this.detail] = [true, '', '']
     try {
       await action()
+      return true
     } catch (e) {
       if (!(e instanceof Cancelled)) this.#fail(e)
+      return false
+    } finally {
+      this.isBusy = false
     }
-    this.isBusy = false
   }
 
   #fail(error: unknown): void {

@@ -11,6 +11,7 @@
   import DeleteAccountDialog from '../parts/DeleteAccountDialog.svelte'
   import Requirement from '../second-factor/Requirement.svelte'
   import HomeFields from '../settings/HomeFields.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -31,7 +32,7 @@
   let confirming = $state(false)
   let confirmingDeletion = $state(false)
   let deleting = $state.raw<Account | undefined>()
-  let name = $state('')
+  const draft = new FormDraft('new-member', () => ({ name: '' }))
   let problem = $state('')
   let toastText = ''
   let busy = $state(false)
@@ -59,8 +60,8 @@
   function add(e: SubmitEvent) {
     e.preventDefault()
     void change(async () => {
-      invited = await addMember(name, homeFields?.value())
-      name = ''
+      invited = await addMember(draft.values.name, homeFields?.value())
+      draft.discard()
       homeFields?.clear()
     })
   }
@@ -104,7 +105,7 @@
         <p data-testid="coordinator">{s.addOnCoordinator} <a class="link" href="{shardOrigin(coordinator.url)}/#/accounts">{coordinator.url}</a></p>
       {:else if !lake.session?.open}
         <form onsubmit={add}>
-          <input class="input" aria-label={s.name} placeholder={s.name} bind:value={name} bind:this={nameInput} autocomplete="off" required aria-invalid={!!problem} aria-describedby={problem ? 'name-error' : undefined} />
+          <input class="input" aria-label={s.name} placeholder={s.name} bind:value={draft.values.name} bind:this={nameInput} autocomplete="off" required aria-invalid={!!problem} aria-describedby={problem ? 'name-error' : undefined} />
           {#if isSharded}<HomeFields required={shards.latest?.strategy?.kind === 'region'} bind:this={homeFields} />{/if}
           <button class="button primary">{s.add}</button>
         </form>

@@ -93,6 +93,8 @@
 
   function add(at: LonLat) {
     const added = new Draft('new-zone', 'circle')
+    // A circle that has no name yet is not worth restoring.
+    if (!added.name) added.form.discard()
     added.shape ??= circleAt(at)
     draft = added
     if (added.shape.shape === 'circle') reveal(added.shape)

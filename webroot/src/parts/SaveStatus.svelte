@@ -66,8 +66,8 @@
 <style>
   .conflict,
   p {
-    flex-basis: 100%;
-    min-width: 0;
+    box-sizing: border-box;
+    width: 100%;
     margin: var(--s8) 0 0;
   }
 

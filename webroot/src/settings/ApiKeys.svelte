@@ -5,6 +5,8 @@
   import { kindName } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { lake } from '../state/lake.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
@@ -19,9 +21,8 @@
   let revoking = $state.raw<ApiKey | undefined>()
   let confirming = $state(false)
   let adding = $state(false)
-  let name = $state('')
-  let chosen = $state.raw<string[]>([])
-  let days = $state(0)
+  const draft = new FormDraft('new-api-key', () => ({ name: '', kinds: [] as string[], days: 0 }))
+  const form = draft.values
   let problem = $state('')
   let busy = $state(false)
   let summary: HTMLElement
@@ -46,10 +47,11 @@
 
   function create(e: SubmitEvent) {
     e.preventDefault()
-    if (!chosen.length) problem = s.noKinds
+    if (!form.kinds.length) problem = s.noKinds
     else void change(async () => {
-      created = await createApiKey(name.trim(), chosen, days)
-      ;[name, chosen, days, adding] = ['', [], 0, false]
+      created = await createApiKey(form.name.trim(), form.kinds, form.days)
+      draft.discard()
+      adding = false
     })
   }
 
@@ -90,16 +92,17 @@
     <summary class="link" bind:this={summary}>{s.add}</summary>
     {#if adding}
       <form onsubmit={create}>
-        <label>{s.name}<input class="input" bind:value={name} placeholder={s.nameExample} autocomplete="off" required /></label>
-        <KindPicker bind:chosen />
+        <label>{s.name}<input class="input" bind:value={form.name} placeholder={s.nameExample} autocomplete="off" required /></label>
+        <KindPicker bind:chosen={form.kinds} />
         <label>
           {s.expiry}
-          <select class="input" bind:value={days}>
+          <select class="input" bind:value={form.days}>
             <option value={0}>{s.never}</option>
             {#each VALID_DAYS as valid (valid)}<option value={valid}>{s.afterDays(valid)}</option>{/each}
           </select>
         </label>
         <p class="dim">{s.notice}</p>
+        <SaveStatus {draft} />
         <p><button class="button" disabled={busy}>{s.create}</button></p>
       </form>
     {/if}

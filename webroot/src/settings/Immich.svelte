@@ -3,7 +3,9 @@
   import { connectImmich, disconnectImmich, immichStatus, setSmartSearch, syncImmich } from '../api/immich'
   import { dateTime } from '../words/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import Switch from '../parts/Switch.svelte'
+  import { FormDraft, hasCredentials } from '../state/form-draft.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
   import Section from './Section.svelte'
@@ -13,7 +15,6 @@
   const s = w.immich
   const polled = new Polled(immichStatus)
   let isOpen = $state(false)
-  let url = $state('')
   let apiKey = $state('')
   let busy = $state(false)
   let problem = $state('')
@@ -22,6 +23,7 @@
   let element = $state<HTMLElement>()
 
   const status = $derived(polled.latest)
+  const draft = new FormDraft('immich', () => ({ url: status?.url ?? '' }), { isSecret: (_, url) => hasCredentials(url) })
   const isConnected = $derived(!!status && status.state !== 'disconnected' && status.state !== 'removing')
   const isWorking = $derived(status?.state === 'syncing' || status?.state === 'removing')
 
@@ -34,7 +36,6 @@
     ;[busy, problem] = [true, '']
     try {
       await request
-      ;[isOpen, apiKey] = [false, '']
       await polled.load()
     } catch (e) {
       problem = errorText(e)
@@ -42,9 +43,10 @@
     busy = false
   }
 
-  function onsubmit(e: SubmitEvent) {
+  async function onsubmit(e: SubmitEvent) {
     e.preventDefault()
-    void run(connectImmich(url, apiKey))
+    problem = ''
+    if (await draft.save(() => connectImmich(draft.values.url, apiKey).then(() => polled.load()))) [isOpen, apiKey] = [false, '']
   }
 </script>
 
@@ -71,15 +73,16 @@
         <Switch name={s.smartSearch} hideName on={!!status?.smartSearch} describedby="immich-search-hint" onswitch={(on) => run(setSmartSearch(on))} testid="immich-search" />
       </div>
     {/if}
-    <details bind:open={isOpen} ontoggle={() => (url ||= status?.url ?? '')}>
+    <details bind:open={isOpen}>
       <summary class="link">{isConnected ? s.change : s.add}</summary>
       {#if isOpen}
         <form {onsubmit}>
           <p class="dim">{s.about}</p>
-          <label>{s.url}<input class="input" type="url" bind:value={url} placeholder="http://192.168.1.20:2283" autocomplete="off" required /></label>
+          <label>{s.url}<input class="input" type="url" bind:value={draft.values.url} placeholder="http://192.168.1.20:2283" autocomplete="off" required /></label>
           <label>{s.key}<input class="input" type="password" bind:value={apiKey} autocomplete="off" required /></label>
           <p class="dim small">{s.keyHint}</p>
-          <p><button class="button" disabled={busy}>{s.connect}</button></p>
+          <SaveStatus {draft} />
+          <p><button class="button" aria-busy={draft.isSaving} disabled={busy}>{s.connect}</button></p>
         </form>
       {/if}
     </details>

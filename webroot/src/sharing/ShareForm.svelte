@@ -3,6 +3,7 @@
   import { type CreatedShare, createShare, previewRequest } from '../api/shares'
   import Trouble from '../devices/Trouble.svelte'
   import { isOwnTracker } from '../logic/live'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import Switch from '../parts/Switch.svelte'
   import { hasPhotos } from '../photos/loaded.svelte'
   import { devices } from '../state/devices.svelte'
@@ -36,7 +37,9 @@
     if (busy || !isReady) return
     ;[busy, problem] = [true, '']
     try {
-      oncreated(await createShare({ ...draft.request(), ...(draft.password && { password: draft.password }) }))
+      const created = await createShare({ ...draft.request(), ...(draft.password && { password: draft.password }) })
+      draft.form.discard()
+      oncreated(created)
     } catch (error) {
       problem = sharingError(error)
       draft.checkAgain()
@@ -62,7 +65,8 @@
     </div>
     {#if draft.daysProblem}<p class="wrong" role="alert">{draft.daysProblem}</p>{/if}
   {/if}
-  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.title} placeholder={draft.album?.name} maxlength={LIMITS.title} /></label>
+  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.form.values.title} placeholder={draft.album?.name} maxlength={LIMITS.title} /></label>
+  <SaveStatus draft={draft.form} />
   <div class="pair">
     <label>
       <span class="small dim">{s.expires}</span>

@@ -1,5 +1,6 @@
 import { type PlaceChoice, type Preview, previewRequest, type ShareRequest } from '../api/shares'
 import type { Picture } from '../shared/view'
+import { FormDraft } from '../state/form-draft.svelte'
 import type { ShareSubject } from './dialog.svelte'
 import { sharingError } from './errors'
 import { daysProblem, expiryAfter, LIFETIMES, LIMITS } from './links'
@@ -17,7 +18,8 @@ export class LinkDraft {
   to = $state('')
   /** The empty text stands for the newest position of all devices. */
   device = $state('')
-  title = $state('')
+  /** Only the title outlasts the dialog. What a link shows is chosen anew each time. */
+  readonly form: FormDraft<{ title: string }>
   password = $state('')
   /** In minutes. */
   lifetime = $state(0)
@@ -42,9 +44,10 @@ export class LinkDraft {
     const { all, usual } = LIFETIMES[this.isLive ? 'live' : 'days']
     this.lifetimes = all
     this.lifetime = usual
+    this.form = new FormDraft(`new-link:${JSON.stringify(subject)}`, () => ({ title: ('title' in subject && subject.title) || '' }))
     if ('live' in subject) this.device = subject.device ?? ''
     else if ('album' in subject) [this.album, this.hasPhotos] = [{ id: subject.album, name: subject.name }, true]
-    else ({ from: this.from, to: this.to, title: this.title = '' } = subject)
+    else ({ from: this.from, to: this.to } = subject)
   }
 
   /** Why the days cannot be shared, or the empty text. */
@@ -83,7 +86,7 @@ export class LinkDraft {
 
   /** The request without its password, which a preview does not need. */
   request(): ShareRequest {
-    const title = this.title.trim()
+    const title = this.form.values.title.trim()
     return { ...this.#scope(this.photos), ...(title && { title }), expires: expiryAfter(this.lifetime) }
   }
 

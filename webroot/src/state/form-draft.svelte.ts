@@ -1,4 +1,5 @@
 import { untrack } from 'svelte'
+import { SvelteMap } from 'svelte/reactivity'
 import { ApiError, draftStorage, EditConflict, errorText } from '../api/http'
 import { createRandomId } from '../logic/random-id'
 import { w } from '../words'
@@ -29,7 +30,7 @@ const MAX_UNCONFIRMED = 5
 export const hasCredentials = (address: unknown): boolean => /[@?]/.test(String(address))
 
 /** What this tab has last saved in each form. The page may show it only a moment later. */
-const ownSaves = new Map<string, Values>()
+const ownSaves = new SvelteMap<string, Values>()
 
 const normalise = (value: unknown): string => JSON.stringify(typeof value === 'string' ? value.trim() : (value ?? ''))
 const isSame = (a: unknown, b: unknown): boolean => normalise(a) === normalise(b)

@@ -65,7 +65,14 @@ class ConnectionsPageIT extends BrowserTestCase {
                     .button("Enter the password again")
                     .click();
             password.fill(Dovecot.PASSWORD);
+            form.locator("[maxlength=\"100\"]").fill("Mine");
+            lake.database().execute("update connection set name = 'Theirs'");
             password.press("Enter");
+            assertThat(session.byTestId("conflict")).containsText("Theirs");
+            assertEquals(
+                    0,
+                    session.number("() => JSON.stringify(localStorage).split('" + Dovecot.PASSWORD + "').length - 1"));
+            session.button("Replace with mine").click();
             assertThat(row).not().hasAttribute("data-state", "failed");
 
             session.button("Remove").click();

@@ -2,11 +2,13 @@ package datapunk.lake.acceptance.editing;
 
 import static datapunk.lake.acceptance.support.DayToEdit.DATE;
 import static datapunk.lake.acceptance.support.DayToEdit.at;
+import static datapunk.lake.acceptance.support.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.DayToEdit;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeHttp.Upload;
@@ -16,11 +18,15 @@ import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,6 +65,40 @@ class EditingIT {
         http = new LakeHttp(lake);
         edits = new EditClient(lake.client);
         imported = http.upload(new Upload(file)).getString("id");
+    }
+
+    @Test
+    void ofSimultaneousEditsOfOneVersionOnlyOneIsSaved() {
+        var api = new ApiAccount(lake, lake.key());
+        String circle = "{'name': 'Old', 'lon': 8, 'lat': 47, 'radius': 300}";
+        String zone = json(201, api.send("POST", "/api/privacy-zones", circle)).getString("id");
+        json(201, api.send("POST", "/api/geofences", circle));
+        json(201, api.send("POST", "/api/live/devices", "{'name': 'Old'}"));
+        edits.add(dayNote("Old"));
+        String note = "{'corrections': [{'kind': 'set-note', 'subject': 'day', 'date': '" + DATE
+                + "', 'text': 'New %d', 'seen': {'text': 'Old'}}]}";
+        String name = "{'name': 'New %d', 'seen': {'name': 'Old'}}";
+        for (List<String> request : List.of(
+                List.of("POST", "/api/corrections", note),
+                List.of("PATCH", "/api/geofences/old", name),
+                List.of("PATCH", "/api/privacy-zones/" + zone, name),
+                List.of("PATCH", "/api/live/devices/old", name),
+                List.of("PUT", "/api/display-name", "{'displayName': 'New %d', 'seen': {'displayName': ''}}"))) {
+            IntFunction<HttpResponse<String>> save =
+                    i -> api.send(request.get(0), request.get(1), request.get(2).formatted(i));
+            List<HttpResponse<String>> responses = IntStream.range(0, 6)
+                    .boxed()
+                    .gather(Gatherers.mapConcurrent(6, save::apply))
+                    .toList();
+            int[] saved = IntStream.range(0, 6)
+                    .filter(i -> responses.get(i).statusCode() < 300)
+                    .toArray();
+            assertEquals(1, saved.length, request::toString);
+            JsonObject conflict = json(409, responses.get((saved[0] + 1) % 6));
+            assertTrue(conflict.getJsonObject("current").getMap().containsValue("New " + saved[0]), conflict::encode);
+            assertTrue(save.apply(saved[0]).statusCode() < 300, "A repeated save is no conflict.");
+        }
+        json(400, api.send("PATCH", "/api/geofences/old", "{'name': 'New', 'seen': {'nmae': 'Old'}}"));
     }
 
     private List<List<JsonObject>> shown() {

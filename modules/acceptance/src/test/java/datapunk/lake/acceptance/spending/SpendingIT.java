@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.acceptance.support.ApiAccount;
+import datapunk.lake.acceptance.support.JapanTrip;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.PackageLake;
 import io.vertx.core.json.JsonObject;

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.SelectOption;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.JapanTrip;
 import datapunk.lake.acceptance.support.Screen;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,7 @@
-package datapunk.lake.acceptance.spending;
+package datapunk.lake.acceptance.support;
 
 import static datapunk.lake.acceptance.support.MemberLake.json;
 
-import datapunk.lake.acceptance.support.ApiAccount;
-import datapunk.lake.acceptance.support.LakeUnderTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -13,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** April 2024: at home in Leipzig, with a trip to Tokyo and Kyoto from the 10th to the 16th. */
-final class JapanTrip {
+public final class JapanTrip {
     private static final String CARD = """
             Booking date,Account,Type,Counterparty,Amount,Currency,Original amount,Original currency
             2024-04-03,4111111111111111,Card,CORNER MARKET 0042,-20.00,EUR,,
@@ -73,7 +71,7 @@ final class JapanTrip {
     private JapanTrip() {}
 
     /** Imports it, and names its places. */
-    static void load(LakeUnderTest lake, Path folder) throws IOException {
+    public static void load(LakeUnderTest lake, Path folder) throws IOException {
         var points = new JsonArray();
         addStay(points, "01T00:00", "03T15:00", 12.3731, 51.3397);
         addStay(points, "03T15:20", "03T16:20", 12.3931, 51.3297);
