@@ -40,7 +40,10 @@ export class Loaded<T> {
           if (source.isPending?.(value)) timer = setTimeout(this.retry, RETRY_MILLIS)
         },
         (e: unknown) => {
-          if (!stop.signal.aborted) this.#outcome = { key: current, error: failureText(e) }
+          if (stop.signal.aborted) return
+          // Without a connection, what is shown stays, and with it any open form.
+          if (e instanceof ApiError && e.status === 0 && this.value !== undefined) lake.report(e)
+          else this.#outcome = { key: current, error: failureText(e) }
         },
       )
       return () => {
