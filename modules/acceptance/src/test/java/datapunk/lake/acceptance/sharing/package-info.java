@@ -1,7 +1,7 @@
 /**
  * Share links, privacy zones and the family map.
  *
- * <p>Tests {@code docs/using/sharing.md}.
+ * <p>Tests {@code docs/using/sharing.md}, {@code docs/using/private-places.md} and {@code docs/using/family.md}.
  */
 @NullMarked
 package datapunk.lake.acceptance.sharing;
