@@ -22,10 +22,15 @@
 
   $effect(() => {
     void lake.dataVersion
-    // A place that was named elsewhere stays while it has a name here, so that saving shows the conflict.
-    const keepEdited = (found: Place[]) => [...found, ...unnamed.filter(({ id }) => draft.hasChanged(id) && !found.some((p) => p.id === id))]
-    api.unnamed().then((found) => (unnamed = keepEdited(found)), (e: unknown) => lake.report(e))
+    api.unnamed().then(addEdited).then((all) => (unnamed = all), (e: unknown) => lake.report(e))
   })
+
+  /** A place that was named elsewhere stays while it has a name here, so that saving shows the conflict. */
+  async function addEdited(found: Place[]): Promise<Place[]> {
+    const missing = draft.changedFields.filter((id) => !found.some((p) => p.id === id))
+    const results = await Promise.allSettled(missing.map(async (id) => unnamed.find((p) => p.id === id) ?? { ...(await api.place(id)).place, id }))
+    return [...found, ...results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))]
+  }
 
   const namePlace = ({ id, lon, lat }: Place, named: Partial<PlaceName>): Correction => ({ kind: 'name-place', lon, lat, ...named, seen: { name: draft.seen[id] } })
 

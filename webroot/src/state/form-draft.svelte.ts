@@ -67,9 +67,14 @@ export class FormDraft<T extends Values> {
     this.seen = this.#expose('seen')
   }
 
+  /** The fields with unsaved input, including those of a restored draft that the form no longer has. */
+  get changedFields(): string[] {
+    return Object.keys(this.#entry?.edits ?? {}).filter((field) => this.hasChanged(field))
+  }
+
   /** Whether there is unsaved input. */
   get isChanged(): boolean {
-    return Object.keys(this.#entry?.edits ?? {}).some((field) => this.hasChanged(field))
+    return this.changedFields.length > 0
   }
 
   /** Whether a form within a page is shown. One with unsaved input always is. */

@@ -288,6 +288,8 @@ class FormsPageIT extends BrowserTestCase {
             page.keyboard().press("Control+Enter");
             assertThat(session.byTestId("note")).hasText("Theirs Late thought");
 
+            checkADraftWhoseListHasLostItsPlace(session);
+
             session.go("#/trips").button("Add trip").click();
             page.getByLabel("Title").fill("Unsaved");
             page.keyboard().press("Escape");
@@ -305,6 +307,18 @@ class FormsPageIT extends BrowserTestCase {
             page.locator("[type=password]").waitFor();
             assertFalse(readStorage(page).contains("Unsaved"));
         }
+    }
+
+    private void checkADraftWhoseListHasLostItsPlace(BrowserSession session) {
+        JsonObject place = api.get("/api/unnamed").getJsonArray("unnamed").getJsonObject(0);
+        Page page = session.go("#/places").page;
+        page.locator("section.card .note button").click();
+        page.locator("section.card input").first().fill("Bakery");
+        correct("{'kind': 'name-place', 'lon': " + place.getDouble("lon") + ", 'lat': " + place.getDouble("lat")
+                        + ", 'name': '%s'}")
+                .accept("Theirs");
+        page.reload();
+        assertThat(page.locator("section.card input").last()).hasValue("Bakery");
     }
 
     private static String readStorage(Page page) {
