@@ -45,7 +45,7 @@ final class PaymentRows {
             "date(?![a-z])|datum|dato|fecha|^(?:dag|jour)[;,]|created|buchung|valuta|wertstellung|posted|booked",
             FLAGS);
     private static final Pattern AMOUNT_NAME = Pattern.compile("""
-            amount | d[eé]bit | withdrawal | (?:paid|money)\\s(?:in|out) | balance | betrag | umsatz | belastung | saldo
+            amount | d[eé]bit | withdrawal | (?:paid|money)\\s(?:in|out) | (?<![a-z]\\x20)balance | betrag | umsatz | belastung | saldo
             | (?<![a-z])soll(?![a-z]) | montant | somme | import[eo](?![a-z]) | bedrag | bel(?:opp|øb|øp)""", FLAGS);
 
     /**

@@ -44,6 +44,7 @@ class ForeignPartsTest {
                 "Invoice 17\nDate Item Amount\n2024-03-01 Lesson 40.00\n2024-03-08 Lesson 40.00",
                 "1 March\nWe paid 12.50 for the ferry.\n2 March\nThe museum was 8.00 each.\n3 March\nRain.",
                 "Feb 1, 2023 Version 12.55\nFeb 9, 2023 Version 12.56\nFeb 23, 2023 Version 12.57",
+                "date,Sleep Balance Score\n2024-03-01,81\n2024-03-02,77",
                 "Your bank statement is ready. The fee of 2.50 is due on 1 March.")) {
             assertFalse(BankStatements.occurIn(text), text);
         }
