@@ -21,8 +21,8 @@
   <p class="small dim" {id}>{s.shown(places.filter((place) => !place.hidden).length, places.length)}</p>
   <ul>
     {#each places as place (place.id)}
-      {const name = $derived(place.name || place.town || s.unnamed)}
-      {const notes = $derived([place.town !== name && place.town, place.often_slept_at && s.oftenSlept, covered.includes(place.id) && s.covered])}
+      {const name = $derived(w.placeName(place.name) || place.town || s.unnamed)}
+      {const notes = $derived([!name.includes(place.town) && place.town, place.often_slept_at && s.oftenSlept, covered.includes(place.id) && s.covered])}
       <li>
         <p>
           <bdi class={{ dim: place.hidden }}>{name}</bdi>

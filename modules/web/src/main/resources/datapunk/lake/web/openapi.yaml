@@ -7263,7 +7263,7 @@ components:
                 required: [id, name, town, often_slept_at, hidden]
                 properties:
                   id: {type: string}
-                  name: {type: string}
+                  name: {type: string, description: 'As the owner knows it. Visitors get no generated label.'}
                   town: {type: string}
                   often_slept_at: {type: boolean, description: Such a place is hidden unless it is in `shown_places`.}
                   hidden: {type: boolean, description: Also true if it is close to a hidden place.}

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -35,9 +36,11 @@ final class DaysView {
     /** Stays of so many days before and after decide when a day begins and ends. */
     private static final int CONTEXT = 3;
 
-    /** The lake's own label of a place tells of other days, as in "mostly Saturdays", so only a real name is read. */
-    private static final String STAY_COLUMNS = "s.lon, s.lat, (select p.name from place p"
-            + " where p.shard_key = s.shard_key and p.lon = s.lon and p.lat = s.lat and p.named)";
+    private static final String PLACE_NAME =
+            "select p.name from place p where p.shard_key = s.shard_key and p.lon = s.lon and p.lat = s.lat";
+
+    /** The lake's own label of a place tells of other days, as in "mostly Saturdays", so visitors get only a real name. */
+    private static final String STAY_COLUMNS = "s.lon, s.lat, (" + PLACE_NAME + " and p.named), (" + PLACE_NAME + ")";
 
     private static final String MOVE_COLUMNS = "s.mode, s.metres, s.path, s.seconds";
 
@@ -118,14 +121,13 @@ final class DaysView {
         long end = readMillis(row, LifeScan.END);
         int lon = row.getInteger(LifeScan.OWN);
         int lat = row.getInteger(LifeScan.OWN + 1);
-        Optional<String> ownName = Optional.ofNullable(row.getString(LifeScan.OWN + 2));
-        choices.ifPresent(all -> all.addPlace(lon, lat, ownName));
+        choices.ifPresent(all -> all.addPlace(lon, lat, Optional.ofNullable(row.getString(LifeScan.OWN + 3))));
         if (clipper.hides(lon / 1e7, lat / 1e7)) {
             hiddenTimes.put(start, end);
             return;
         }
         Locality locality = localities.at(lon, lat);
-        String name = ownName.orElseGet(() -> localities.area(lon, lat));
+        String name = Objects.requireNonNullElseGet(row.getString(LifeScan.OWN + 2), () -> localities.area(lon, lat));
         visibleTimes.merge(start, end, Math::max);
         for (LocalDay day : selectOverlapping(days, start, end)) {
             bounds.add(lon / 1e7, lat / 1e7);

@@ -26,10 +26,13 @@ import java.util.stream.Collectors;
 final class LinkChoices {
     private final RouteClipper zones;
     private final RouteClipper link;
-    private final Map<SleepingPlace, RouteClipper> sleepingPlaces = new LinkedHashMap<>();
+    private final List<SleepingArea> sleepingAreas = new ArrayList<>();
+    private final Set<String> sleepingParts = new HashSet<>();
     private final Localities localities = new Localities(Gazetteer.load());
     private final Map<String, PlaceChoice> places = new LinkedHashMap<>();
     private final List<SharedPhoto> chatPhotos = new ArrayList<>();
+
+    private record SleepingArea(SleepingPlace.Part centre, RouteClipper clipper) {}
 
     /**
      * Starts without any choice.
@@ -42,7 +45,9 @@ final class LinkChoices {
         this.zones = zones;
         this.link = link;
         for (int i = 0; i < areas.size(); i++) {
-            this.sleepingPlaces.put(sleepingPlaces.get(i), new RouteClipper(List.of(areas.get(i))));
+            SleepingPlace place = sleepingPlaces.get(i);
+            sleepingAreas.add(new SleepingArea(place.centre(), new RouteClipper(List.of(areas.get(i)))));
+            place.parts().forEach(part -> sleepingParts.add(part.id()));
         }
     }
 
@@ -84,31 +89,40 @@ final class LinkChoices {
         }
     }
 
-    /** Adds the place of a stay, whose position is in 1e-7 degrees. */
-    void addPlace(int lon, int lat, Optional<String> name) {
+    /**
+     * Adds the place of a stay, unless it is a part of a sleeping place.
+     *
+     * @param lon 1e-7 degrees, like {@code lat}
+     * @param label what the owner sees as its name
+     */
+    void addPlace(int lon, int lat, Optional<String> label) {
         offerSleepingPlacesAround(lon / 1e7, lat / 1e7);
-        if (!zones.hides(lon / 1e7, lat / 1e7)) {
-            offer(lon, lat, name, false);
+        if (!zones.hides(lon / 1e7, lat / 1e7) && !sleepingParts.contains(PlaceId.of(lon, lat))) {
+            offer(lon, lat, label, false);
         }
     }
 
     /** Adds the sleeping places because of which a link would not show a position. */
     void offerSleepingPlacesAround(double lon, double lat) {
         if (!zones.hides(lon, lat)) {
-            sleepingPlaces.forEach((place, area) -> {
-                if (area.hides(lon, lat)) {
-                    offer(place.lon(), place.lat(), place.name(), true);
+            sleepingAreas.forEach(area -> {
+                if (area.clipper().hides(lon, lat)) {
+                    offer(
+                            area.centre().lon(),
+                            area.centre().lat(),
+                            area.centre().label(),
+                            true);
                 }
             });
         }
     }
 
-    private void offer(int lon, int lat, Optional<String> name, boolean isSleepingPlace) {
+    private void offer(int lon, int lat, Optional<String> label, boolean isSleepingPlace) {
         places.computeIfAbsent(
                 PlaceId.of(lon, lat),
                 id -> new PlaceChoice(
                         id,
-                        name.orElseGet(() -> localities.area(lon, lat)),
+                        label.orElseGet(() -> localities.area(lon, lat)),
                         localities.at(lon, lat).town(),
                         isSleepingPlace,
                         link.hides(lon / 1e7, lat / 1e7)));

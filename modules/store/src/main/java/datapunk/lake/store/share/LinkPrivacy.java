@@ -19,12 +19,12 @@ final class LinkPrivacy {
     LinkPrivacy(LakeSnapshot snapshot, ShareContent content) {
         this.snapshot = snapshot;
         this.zones = ZoneReader.read(snapshot);
-        this.sleepingPlaces = SleepingPlace.read(snapshot, zones);
+        this.sleepingPlaces = SleepingPlaces.read(snapshot, zones);
         List<String> hidden = Stream.concat(
                         content.hiddenPlaces().stream(),
                         sleepingPlaces.stream()
-                                .map(SleepingPlace::id)
-                                .filter(id -> !content.shownPlaces().contains(id)))
+                                .filter(place -> !place.isAmong(content.shownPlaces()))
+                                .map(place -> place.centre().id()))
                 .distinct()
                 .toList();
         List<HiddenArea> areas = new ArrayList<>(listZoneAreas());
@@ -43,7 +43,8 @@ final class LinkPrivacy {
 
     /** Starts to collect what the owner can decide. */
     LinkChoices startChoices() {
-        List<String> ids = sleepingPlaces.stream().map(SleepingPlace::id).toList();
+        List<String> ids =
+                sleepingPlaces.stream().map(place -> place.centre().id()).toList();
         return new LinkChoices(
                 new RouteClipper(listZoneAreas()), clipper, sleepingPlaces, ZoneReader.surround(snapshot, ids));
     }

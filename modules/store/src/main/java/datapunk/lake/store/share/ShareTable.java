@@ -128,7 +128,7 @@ public final class ShareTable {
                 "A photo must be from these days, and have a position outside your privacy zones and hidden places.");
         List<UUID> items = shown.stream().map(photo -> photo.id().item()).toList();
         Stream<String> sleepingPlaces = view.choices().places().stream()
-                .filter(SharedView.PlaceChoice::isOftenSleptAt)
+                .filter(place -> place.isOftenSleptAt() && place.isHidden())
                 .map(SharedView.PlaceChoice::id)
                 .filter(id -> !days.shownPlaces().contains(id));
         List<String> hidden = Stream.concat(days.hiddenPlaces().stream(), sleepingPlaces)
