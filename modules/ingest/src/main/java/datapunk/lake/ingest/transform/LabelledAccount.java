@@ -21,10 +21,13 @@ final class LabelledAccount {
               | \\d{1,6}+ (?: (?:[\\x20\\u00a0.-]|\\x20?/\\x20?) \\d{1,12}+ (?![.,]\\d\\d(?!\\d)) ){0,6}+ )
             (?! [\\p{L}\\d@] | [.,]\\d\\d(?!\\d) )""", FLAGS);
 
-    private static final Pattern LABEL = Pattern.compile("""
+    /** The words for such a number, as a pattern with comments that ignores case. */
+    static final String NAME = """
             (?: (?:account|(?<![a-z])(?:acct?|a/c|kto)|konto|rekening) \\.? [\\s_-]?
                 (?: (?:numbers?|nummer|num|no|nr|n°)\\.? | \\# )
-              | (?:n[uú]m[eé]ro|n[°ºo]\\.?) \\s d[eiu] \\s (?:compte|cuenta|conto) )
+              | (?:n[uú]m[eé]ro|n[°ºo]\\.?) \\s d[eiu] \\s (?:compte|cuenta|conto) )""";
+
+    private static final Pattern LABEL = Pattern.compile(NAME + """
             (?: \\s (?:is|ist|lautet|est|es) )? [\\s\\u00a0:=\\#|*"'-]{0,8} \\z""", FLAGS);
 
     /** Without a word for "number", only an unbroken number counts. */
@@ -40,9 +43,20 @@ final class LabelledAccount {
         }
         Matcher number = NUMBER.matcher(in).region(from, end);
         boolean isAccount = number.lookingAt()
-                && number.group().chars().filter(Character::isDigit).count() >= MIN_DIGITS
-                && (endsAt(LABEL, in, from) || (number.start("plain") >= 0 && endsAt(SHORT_LABEL, in, from)));
+                && hasEnoughDigits(number)
+                && (endsAt(LABEL, in, from) || (number.start("plain") >= 0 && endsAt(SHORT_LABEL, in, from)))
+                && !AccountColumn.isInOtherColumn(in, from);
         return isAccount ? masks.addAccount(in, from, number.end()) : from;
+    }
+
+    /** Whether a part of a text has the form of such a number. */
+    static boolean isNumber(String in, int from, int to) {
+        Matcher number = NUMBER.matcher(in).region(from, to);
+        return number.matches() && hasEnoughDigits(number);
+    }
+
+    private static boolean hasEnoughDigits(Matcher number) {
+        return number.group().chars().filter(Character::isDigit).count() >= MIN_DIGITS;
     }
 
     /** Rules out most numbers faster than the patterns. Each stem has a "c" or a "k". */

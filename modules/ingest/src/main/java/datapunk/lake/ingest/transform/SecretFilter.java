@@ -48,7 +48,7 @@ public final class SecretFilter {
             if (text.startsWith("{") || text.startsWith("[")) {
                 SecretJson.mask(text, masks);
             }
-            SecretMask.text(text, 0, text.length(), masks);
+            SecretMask.findAll(text, masks);
         }
         return masks.ranges();
     }
@@ -56,6 +56,11 @@ public final class SecretFilter {
     /** Masks a text like the body of an item. */
     public static String mask(TitledText titled) {
         return SecretMask.body(titled.title(), titled.text());
+    }
+
+    /** Masks a text like the body of a note, which also loses its tables of passwords. */
+    public static String maskNote(TitledText titled) {
+        return SecretMask.body(titled.title(), PasswordTables.remove(titled.text()));
     }
 
     /** The number of values masked since the last call. */
@@ -128,8 +133,8 @@ public final class SecretFilter {
 
     private Texts without(ObservationKind kind, Texts texts) {
         String title = text(texts.title());
-        String stated = kind == ObservationKind.NOTE ? PasswordTables.remove(texts.body()) : texts.body();
-        String body = counted(texts.body(), SecretMask.body(texts.title(), stated));
+        var stated = new TitledText(texts.title(), texts.body());
+        String body = counted(texts.body(), kind == ObservationKind.NOTE ? maskNote(stated) : mask(stated));
         List<String> links = texts(texts.links());
         boolean same = title.equals(texts.title()) && body.equals(texts.body()) && links.equals(texts.links());
         return same ? texts : new Texts(title, body, texts.people(), links, texts.media());

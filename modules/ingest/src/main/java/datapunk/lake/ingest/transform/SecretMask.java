@@ -48,8 +48,14 @@ final class SecretMask {
         }
         String plain = text.startsWith("{") || text.startsWith("[") ? json(text) : text;
         var masks = new Masks();
-        text(plain, 0, plain.length(), masks);
+        findAll(plain, masks);
         return masks.applyTo(plain);
+    }
+
+    /** Finds the secrets in a whole text, which may have tables. */
+    static void findAll(String text, Masks masks) {
+        text(text, 0, text.length(), masks);
+        AccountColumn.mask(text, masks);
     }
 
     /** The same for a text with a title. A single word below "Wifi password" is one. */

@@ -200,6 +200,23 @@ class SecretMaskTest {
     }
 
     @Test
+    void accountNumbersAreMaskedBelowTheHeadingOfTheirColumn() {
+        for (String table : List.of(
+                "Bank,Account number,Phone\n\"Bank, Ltd\",%s,0301234567\nING,%s,0301234568",
+                "| BLZ | Kontonummer |\n|---|---|\n| 37040044 | %s |\n| 50010517 | %s |",
+                "Sort code    Account number\n20-45-77     %s\n20-45-78     %s\n\nCall 0301234567",
+                "Account holder Account number Branch\nRobin Holm %s Leipzig\nIda Holm %s Halle",
+                "Bank\nAccount number\nSparkasse\n%s\nING\n%s",
+                "Account number\n%s\n%s\nPhone\n0301234567")) {
+            String masked = table.formatted("•••9911", "•••6688");
+            assertText(masked, table.formatted("55779911", "3344556688"));
+            assertLeft(masked);
+        }
+        assertLeft("Please have your account number ready when\nyou call 0301234567");
+        assertLeft("Account,Followers since,Total\nida,2024-03-01,1234567");
+    }
+
+    @Test
     void aNoteLosesItsTableOfPasswords() {
         ItemRecord note = ItemRecord.of(Feed.measured("keep"), ObservationKind.NOTE, 0)
                 .body("Logins\nSite | Username | Password\nshop.example | ida | Tr0ub4dor")
