@@ -15,6 +15,7 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.model.kind.BankStatements;
+import datapunk.lake.model.kind.OrdinaryTables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
@@ -201,7 +202,7 @@ public final class DocumentReader implements FormatReader {
         attributes.put("type", text.type());
         attributes.putJson("bytes", Long.toString(size));
         LocationArchives.mark(content, attributes);
-        if (content.mayBeStatement()) {
+        if (content.mayBeStatement() && !OrdinaryTables.isOne(text.text())) {
             attributes.putJson(BankStatements.ATTRIBUTE, "true");
         }
         if (text.isSecret()) {

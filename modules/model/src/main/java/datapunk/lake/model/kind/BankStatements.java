@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  *
  * <p>A statement has rows with a date and an amount. One row is enough if the text calls itself a statement. Otherwise
  * it takes two below a header or three with words, and one less if the text has nothing else. The items of an invoice do
- * not count.
+ * not count, nor do {@link OrdinaryTables}. In JSON and XML, the rows are {@link PaymentFields}.
  */
 public final class BankStatements {
     /** The attribute of a document that the lake proposes to read as a statement. */
@@ -40,6 +40,7 @@ public final class BankStatements {
     private static final Pattern INVOICE = Pattern.compile(
             "(?<!\\p{L}) (?:invoice|receipt|your\\s(?:order|booking)|rechnung|quittung|bestellung|facture) (?!\\p{L})",
             FLAGS);
+    private static final Pattern INVOICE_MARKUP = Pattern.compile("<(?:\\w{1,10}:)?(?:CrossIndustry)?Invoice[\\s>]");
     private static final Pattern VERSION = Pattern.compile("(?:version|release|patch)\\D{1,8}\\d{1,3}\\.\\d\\d", FLAGS);
     private static final Pattern WORD = Pattern.compile("\\p{L}{3}");
     private static final Pattern TIME_OF_DAY = Pattern.compile("([01]?\\d|2[0-4])\\.[0-5][05]");
@@ -57,7 +58,9 @@ public final class BankStatements {
     /** Whether a text is or contains a statement. */
     public static boolean occurIn(String text) {
         return isExport(text)
-                || (mayHaveAmounts(text) && new BankStatements(text).find().isPresent());
+                || (mayHaveAmounts(text)
+                        && (findFields(text).isPresent()
+                                || new BankStatements(text).find().isPresent()));
     }
 
     /** Returns a text without its statement; the same object if it has none. */
@@ -68,8 +71,24 @@ public final class BankStatements {
         if (!mayHaveAmounts(text)) {
             return text;
         }
-        var finder = new BankStatements(text);
-        return finder.find().map(finder::leaveOut).orElse(text);
+        String rest = findFields(text)
+                .map(fields -> text.substring(0, fields.from()) + MASK + text.substring(fields.to()))
+                .orElse(text);
+        var finder = new BankStatements(rest);
+        return finder.find().map(finder::leaveOut).orElse(rest);
+    }
+
+    /** Counts the lines of a text that stand for a table which was left out. */
+    public static int countGaps(String text) {
+        return text.contains(MASK) ? (int) text.lines().filter(MASK::equals).count() : 0;
+    }
+
+    private static Optional<PaymentFields.Fields> findFields(String text) {
+        return PaymentFields.find(text)
+                .filter(fields -> !INVOICE_MARKUP
+                        .matcher(text)
+                        .region(0, fields.firstRow())
+                        .find());
     }
 
     private static boolean isExport(String text) {
@@ -100,9 +119,25 @@ public final class BankStatements {
         if (tables.stream().noneMatch(this::isStatement)) {
             return Optional.empty();
         }
-        int first = Math.max(0, tables.getFirst().first() - countOuterLines(tables.getFirst()));
-        int last = tables.getLast().rows().getLast().last() + countOuterLines(tables.getLast());
+        Table top = tables.getFirst();
+        Table bottom = tables.getLast();
+        int first = Math.max(0, top.first() - (top.hasHeader() ? 0 : countOuterLines(top)));
+        int last = bottom.rows().getLast().last() + Math.max(countOuterLines(bottom), countLinesOfOpenRow(bottom));
         return Optional.of(new Part(first, Math.min(lines.size() - 1, last)));
+    }
+
+    /**
+     * Where each cell has a line and the amount comes first, a date is paired with the amount of the next row. Counts the
+     * lines of the last row that are then left over.
+     */
+    private int countLinesOfOpenRow(Table table) {
+        List<Row> rows = table.rows();
+        Row row = rows.getLast();
+        int width =
+                rows.size() > 1 ? row.first() - rows.get(rows.size() - 2).first() : (row.last() - table.first()) / 2;
+        boolean isOpen = row.last() > row.first()
+                && join(row.last() + 1, row.last() + Math.max(1, width)).lines().anyMatch(PaymentRows::beginsWithDate);
+        return isOpen ? width - 1 : 0;
     }
 
     /** The lines of a row that lie before its date or after its amount. Only the distance of two rows shows them. */
@@ -124,11 +159,12 @@ public final class BankStatements {
         }
         boolean isAlone = table.first() <= 1 && join(end, end + CONTEXT_LINES).isBlank();
         if (table.hasHeader()) {
-            return rows.size() > 1 || isAlone;
+            return rows.size() > 1 || isAlone || countLinesOfOpenRow(table) > 0;
         }
         String text = join(table.first(), end);
         return rows.size() > (isAlone ? 1 : 2)
                 && WORD.matcher(text).find()
+                && !OrdinaryTables.hasOneAt(lines, table.first(), end)
                 && !VERSION.matcher(text).find()
                 && !rows.stream().map(Row::amount).allMatch(TIME_OF_DAY.asMatchPredicate());
     }

@@ -41,10 +41,10 @@ final class PaymentRows {
               (?: [\\x20\\u00a0]? (?:[-+)€$£SH]|EUR|USD|GBP|CHF|[CD][Rr]|kr) ){0,2}
               (?= [";|\\t] | ,(?!\\x20) | \\x20\\x20 | \\x20?\\r?$ | \\x20[-+(|€$£\\d] )""", Pattern.COMMENTS);
 
-    private static final Pattern DATE_NAME = Pattern.compile(
+    static final Pattern DATE_NAME = Pattern.compile(
             "date(?![a-z])|datum|dato|fecha|^(?:dag|jour)[;,]|created|buchung|valuta|wertstellung|posted|booked",
             FLAGS);
-    private static final Pattern AMOUNT_NAME = Pattern.compile("""
+    static final Pattern AMOUNT_NAME = Pattern.compile("""
             amount | d[eé]bit | withdrawal | (?:paid|money)\\s(?:in|out) | (?<![a-z]\\x20)balance | betrag | umsatz | belastung | saldo
             | (?<![a-z])soll(?![a-z]) | montant | somme | import[eo](?![a-z]) | bedrag | bel(?:opp|øb|øp)""", FLAGS);
 
@@ -156,6 +156,10 @@ final class PaymentRows {
         return Optional.empty();
     }
 
+    static boolean beginsWithDate(String text) {
+        return DATE.matcher(text).lookingAt();
+    }
+
     /** Returns a line without the first date that begins a cell, if there is one. */
     private static Optional<String> removeDate(String line, Pattern pattern) {
         Matcher date = pattern.matcher(line);
@@ -177,7 +181,7 @@ final class PaymentRows {
         return Optional.empty();
     }
 
-    private static boolean hasDigit(String line) {
+    static boolean hasDigit(String line) {
         for (int at = 0; at < line.length(); at++) {
             if (line.charAt(at) >= '0' && line.charAt(at) <= '9') {
                 return true;

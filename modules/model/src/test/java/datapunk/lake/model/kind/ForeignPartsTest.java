@@ -29,6 +29,15 @@ class ForeignPartsTest {
                 "Statement period March\nMar 1 KIOSK $2.50\nNew balance $2.50",
                 "Spent so far:\n- 1 March 2024 Kiosk -2.50\n- 2 March 2024 Baker -1.20\n- 4 March 2024 Fuel -61.07",
                 "Jour;Libellé;Somme\n15/02/2021;Kiosk;-9,00",
+                "Date,Merchant,GBP\n2024-03-01,Kiosk,2.49\n2024-03-02,Baker,1.20\n2024-03-04,Fuel,61.07",
+                "Datum;Popis;Částka\n01.03.2024;Kiosk;2,49\n02.03.2024;Baker;1,20\n04.03.2024;Fuel;61,07",
+                "Date,Who,What\n2024-03-01,Kiosk,-2.49\n2024-03-02,Baker,-1.20\n2024-03-04,Fuel,-61.07",
+                "Mine\nAmount\nDate\nPayee\n-1.20\n2024-03-01\nBaker\n-2.50\n2024-03-02\nKiosk",
+                "[\n {\n  \"date\": \"2024-03-01\",\n  \"amount\": -2.5,\n  \"payee\": \"Kiosk\"\n }\n]",
+                "{\"text\":\"Kiosk\",\"created\":1709251200,\"amount\":-250}\n{\"created\":1709337600,\"amount\":-120}",
+                "<all><tx><day>2024-03-01</day><amount ccy=\"EUR\">2.50</amount><to>Kiosk</to></tx>"
+                        + "<tx><day>2024-03-02</day><amount ccy=\"EUR\">1.20</amount></tx></all>",
+                "<all><tx on=\"01.03.2024\" betrag=\"2,50\" an=\"Kiosk\"/><tx on=\"02.03.2024\" betrag=\"1,20\"/></all>",
                 "<OFX><STMTTRN><TRNAMT>-2.50<NAME>Kiosk</STMTTRN>")) {
             assertTrue(BankStatements.occurIn(text), text);
             assertFalse(BankStatements.remove(text).toLowerCase(Locale.ROOT).contains("kiosk"), text);
@@ -45,6 +54,11 @@ class ForeignPartsTest {
                 "1 March\nWe paid 12.50 for the ferry.\n2 March\nThe museum was 8.00 each.\n3 March\nRain.",
                 "Feb 1, 2023 Version 12.55\nFeb 9, 2023 Version 12.56\nFeb 23, 2023 Version 12.57",
                 "date,Sleep Balance Score\n2024-03-01,81\n2024-03-02,77",
+                "Date,Plant,Height\n2024-03-01,Tomato,10.00\n2024-03-02,Tomato,12.25\n2024-03-04,Tomato,14.71",
+                "Datum;Gewicht;Notiz\n01.03.2024;71,00;Welpe\n02.03.2024;71,35;Welpe\n04.03.2024;71,70;Welpe",
+                "[{\"date\":\"2024-03-01\",\"amount\":250,\"unit\":\"ml\"},{\"date\":\"2024-03-02\",\"amount\":300}]",
+                "<Invoice><IssueDate>2024-03-01</IssueDate><DueDate>2024-03-15</DueDate><TaxAmount>1.90</TaxAmount>"
+                        + "<PayableAmount>11.90</PayableAmount></Invoice>",
                 "Your bank statement is ready. The fee of 2.50 is due on 1 March.")) {
             assertFalse(BankStatements.occurIn(text), text);
         }
@@ -56,6 +70,10 @@ class ForeignPartsTest {
                 "Ask about these\n•••\nCall on Monday",
                 BankStatements.remove("Ask about these\nDate | Payee | Amount\n2024-03-01 | Kiosk | -2.50\n"
                         + "2024-03-02 | Baker | -1.20\nLeft: 96.30\nCall on Monday"));
+        assertEquals(
+                "Ask about these\n•••\nCall on Monday",
+                BankStatements.remove("Ask about these\nAmount\nPayee\nDate\n-2.50\nKiosk\n2024-03-01\n-1.20\nBaker\n"
+                        + "2024-03-02\n-61.07\nFuel\n2024-03-04\nCall on Monday"));
     }
 
     @Test

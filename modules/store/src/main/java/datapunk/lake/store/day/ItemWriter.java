@@ -3,6 +3,7 @@ package datapunk.lake.store.day;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.kind.BankStatements;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import java.sql.Connection;
@@ -60,7 +61,10 @@ final class ItemWriter {
         copy.int2(Math.min(stated(item), Short.MAX_VALUE));
     }
 
-    /** How many values an item states beside its key. Of several payloads under one key, the one with most is shown. */
+    /**
+     * How many values an item states beside its key. Of several payloads under one key, the one with most is shown, so a
+     * text whose statement an import left out counts less.
+     */
     static int stated(Item item) {
         Texts texts = item.texts();
         return count(item.span().end().isPresent())
@@ -71,7 +75,8 @@ final class ItemWriter {
                 + count(!texts.people().isEmpty())
                 + count(!texts.links().isEmpty())
                 + count(!texts.media().isEmpty())
-                + members(item.attributes());
+                + members(item.attributes())
+                - BankStatements.countGaps(texts.body());
     }
 
     private static int count(boolean stated) {
