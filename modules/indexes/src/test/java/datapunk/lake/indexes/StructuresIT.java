@@ -165,7 +165,8 @@ class StructuresIT {
                 false,
                 Filters.NONE,
                 new Page(Sort.RELEVANCE, 10, Optional.empty()),
-                ZoneOffset.UTC);
+                ZoneOffset.UTC,
+                false);
         return lake.ask(SearchApi.SEARCH, request).counts().total();
     }
 

@@ -8,8 +8,9 @@ import datapunk.lake.ingest.transform.SecretFilter;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
+import java.util.function.Function;
 
-/** Answers {@link IngestApi#FIND_SECRETS} and {@link IngestApi#MASK} with the rules that mask imported records. */
+/** Answers the calls that find and mask secrets, with the rules that mask imported records. */
 final class SecretVerticle extends VerticleBase {
     private final Bus bus;
     private final boolean enabled;
@@ -20,10 +21,10 @@ final class SecretVerticle extends VerticleBase {
         this.enabled = enabled;
     }
 
-    private IngestApi.MaskedTexts mask(IngestApi.FindSecrets request) {
+    private IngestApi.MaskedTexts mask(IngestApi.FindSecrets request, Function<IngestApi.TitledText, String> rules) {
         return new IngestApi.MaskedTexts(
                 request.texts().stream()
-                        .map(text -> enabled ? SecretFilter.mask(text) : text.text())
+                        .map(text -> enabled ? rules.apply(text) : text.text())
                         .toList(),
                 SecretFilter.version(enabled));
     }
@@ -37,7 +38,10 @@ final class SecretVerticle extends VerticleBase {
                                 .map(text -> enabled ? SecretFilter.find(text) : List.<TextRange>of())
                                 .toList()),
                         false));
-        bus.answer(IngestApi.MASK, request -> vertx.executeBlocking(() -> mask(request), false));
+        bus.answer(IngestApi.MASK, request -> vertx.executeBlocking(() -> mask(request, SecretFilter::mask), false));
+        bus.answer(
+                IngestApi.MASK_NOTES,
+                request -> vertx.executeBlocking(() -> mask(request, SecretFilter::maskNote), false));
         return Future.succeededFuture();
     }
 }

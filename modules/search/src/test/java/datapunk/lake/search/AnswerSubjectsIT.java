@@ -169,7 +169,7 @@ class AnswerSubjectsIT {
                 .id();
         assertEquals(
                 id,
-                lake.ask(SearchApi.READ, new SearchApi.ReadRecord(owner, Set.of(KindGroup.values()), id))
+                lake.ask(SearchApi.READ, new SearchApi.ReadRecord(owner, Set.of(KindGroup.values()), id, true))
                         .id());
     }
 

@@ -72,6 +72,7 @@ final class Request {
     }
 
     SearchRequest build() {
-        return new SearchRequest(owner, allowed, text, like, mode, isParsed || mode.isEmpty(), filters, page, zone);
+        return new SearchRequest(
+                owner, allowed, text, like, mode, isParsed || mode.isEmpty(), filters, page, zone, false);
     }
 }

@@ -135,7 +135,7 @@ class WordSearchIT extends QueryTestCase {
                         .body()
                         .size()
                 > 0);
-        var read = new SearchApi.ReadRecord(owner, Set.of(KindGroup.MAIL), hit.id());
+        var read = new SearchApi.ReadRecord(owner, Set.of(KindGroup.MAIL), hit.id(), false);
         assertTrue(lake.ask(SearchApi.READ, read).texts().body().length() > 7_000);
 
         SearchHit withoutPlaces = first(words("station ramen").allowed(KindGroup.MAIL));
@@ -155,7 +155,7 @@ class WordSearchIT extends QueryTestCase {
                 .getJsonArray("entries")
                 .getJsonObject(0)
                 .getString("id");
-        var read = new SearchApi.ReadRecord(other, Set.of(KindGroup.APPOINTMENTS, KindGroup.CONTACTS), id);
+        var read = new SearchApi.ReadRecord(other, Set.of(KindGroup.APPOINTMENTS, KindGroup.CONTACTS), id, false);
         assertEquals("Choir", lake.ask(SearchApi.READ, read).texts().title());
     }
 }

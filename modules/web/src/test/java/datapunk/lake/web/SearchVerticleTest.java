@@ -176,7 +176,8 @@ class SearchVerticleTest {
                         false,
                         filters,
                         new SearchRequest.Page(SearchRequest.Sort.NEWEST, 5, Optional.of("x")),
-                        ZoneId.of("Asia/Tokyo")),
+                        ZoneId.of("Asia/Tokyo"),
+                        true),
                 request);
         REQUESTS.clear();
         send(HttpMethod.POST, "/api/search", """

@@ -2,11 +2,13 @@ package datapunk.lake.acceptance.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.MediaLake;
 import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.PackageLake;
+import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.sample.PdfWriter;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integrity")
 class ForeignPartsIT {
     private static final Pattern MARK = Pattern.compile("Zq[a-z]+|47\\.1234");
-    private static final Set<String> PLAIN = Set.of("Zqbody", "Zqchat", "Zqmeet", "Zqnote", "Zqrecipe");
+    private static final Set<String> PLAIN = Set.of("Zqbody", "Zqchat", "Zqmeet", "Zqnote", "Zqplant");
     private static final Set<String> STATEMENTS =
             Set.of("Zqattached", "Zqcard", "Zqdiary", "Zqinline", "Zqmailed", "Zqpdf", "Zqsent", "Zqshort");
     private static final Set<String> LOCATIONS = Set.of("47.1234", "Zqvenue");
@@ -91,8 +94,9 @@ class ForeignPartsIT {
                         // Only its proposal shows that this may be a statement.
                         "short.csv",
                         "Kiedy;Opis;Kwota\n03.04.2019;Zqshort;-650,00\n",
-                        "recipe.txt",
-                        "Zqrecipe")
+                        // It gets a proposal too, but nothing in it speaks of money.
+                        "plants.csv",
+                        "Date,Plant,Height\n2019-04-02,Zqplant,10.00\n2019-04-03,Bean,12.25\n2019-04-05,Bean,14.71\n")
                 .forEach((name, text) -> files.put(name, text.getBytes(UTF_8)));
         files.put("april.pdf", PdfWriter.write("Bank statement\n02 Apr Zqpdf 12.50 987.50"));
         return Files.write(folder.resolve("export.zip"), MediaLake.zip(ZipEntry.DEFLATED, files));
@@ -120,6 +124,39 @@ class ForeignPartsIT {
         return key;
     }
 
+    private void saveNote(String text) {
+        var note = JsonObject.of("kind", "set-note", "subject", "day", "date", "2019-04-20", "text", text);
+        String request = JsonObject.of("corrections", List.of(note)).encode();
+        MemberLake.json(201, new MemberLake(lake).send(lake.key(), "POST", "/api/corrections", request));
+    }
+
+    /** Reads the whole texts of the results of a search through the API. */
+    private List<String> findTexts(String key, String word) {
+        return read(key, "/api/search?mode=words&q=" + word).getJsonArray("results").stream()
+                .map(hit -> read(key, "/api/search/record?id=" + ((JsonObject) hit).getString("id")))
+                .map(record -> record.getString("text"))
+                .toList();
+    }
+
+    private JsonObject read(String key, String path) {
+        return MemberLake.json(200, new MemberLake(lake).send(key, "GET", path, ""));
+    }
+
+    private void assertOnlyTheOwnerReadsTheSecretsOfANote(String narrow) {
+        String typed = "Zqown Kontonummer 1029384756\nSite | User | Password\nshop.example | ida | Zqsecret";
+        saveNote(typed);
+        assertEquals(List.of(typed), findTexts(lake.key(), "1029384756"));
+        String wide = keys.createKey(
+                Stream.of(KindGroup.values()).map(KindGroup::code).sorted().toList());
+        for (String key : List.of(narrow, wide)) {
+            assertEquals(List.of("Zqown Kontonummer •••4756\n•••"), findTexts(key, "Zqown"));
+            assertEquals(List.of(), findTexts(key, "1029384756"));
+            assertEquals(List.of(), findTexts(key, "Zqsecret"));
+            String everything = keys.readEverything(key);
+            assertFalse(everything.contains("Zqsecret") || everything.contains("1029384756"), everything);
+        }
+    }
+
     private Object countRecords(String key) {
         return keys.call(key, "get_statistics", JsonObject.of()).getJsonObject("records");
     }
@@ -132,25 +169,7 @@ class ForeignPartsIT {
         assertEquals(findMarks(List.of(PLAIN, LOCATIONS).toString()), findMarks(stored));
 
         load(archive);
-        MemberLake.json(
-                201,
-                new MemberLake(lake)
-                        .send(
-                                lake.key(),
-                                "POST",
-                                "/api/corrections",
-                                JsonObject.of(
-                                                "corrections",
-                                                List.of(JsonObject.of(
-                                                        "kind",
-                                                        "set-note",
-                                                        "subject",
-                                                        "day",
-                                                        "date",
-                                                        "2019-04-20",
-                                                        "text",
-                                                        writeTable("Zqdiary"))))
-                                        .encode()));
+        saveNote(writeTable("Zqdiary"));
         String narrow = assertReads(List.of(PLAIN), "chats", "documents", "mail");
         String withMoney = assertReads(List.of(PLAIN, STATEMENTS), "money", "chats", "documents", "mail");
         assertReads(List.of(PLAIN, LOCATIONS), "places", "chats", "documents", "mail");
@@ -160,5 +179,7 @@ class ForeignPartsIT {
                 countRecords(withMoney));
         JsonObject whole = keys.call(lake.key(), "search", JsonObject.of("kinds", List.of("chat", "note", "message")));
         assertEquals(7, whole.getJsonArray("results").size());
+        assertEquals(Set.of("Zqpdf"), findMarks(findTexts(lake.key(), "Zqpdf").toString()));
+        assertOnlyTheOwnerReadsTheSecretsOfANote(narrow);
     }
 }

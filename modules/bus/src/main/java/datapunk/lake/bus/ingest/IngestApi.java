@@ -79,6 +79,10 @@ public final class IngestApi {
     /** Masks texts that are about to be stored, unless masking is off. */
     public static final Call<FindSecrets, MaskedTexts> MASK = new Call<>("ingest.secrets.mask", Duration.ofMinutes(1));
 
+    /** Masks the user's own notes like imported ones, for a reader who is not the user. */
+    public static final Call<FindSecrets, MaskedTexts> MASK_NOTES =
+            new Call<>("ingest.notes.mask", Duration.ofSeconds(30));
+
     /** Progress of running imports, at most five times a second for each. */
     public static final Topic<ImportProgress> PROGRESSED = new Topic<>("ingest.import.progressed");
 

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.OrderDetails;
 import datapunk.lake.bus.store.PaymentAmount;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.DividedWord;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.kind.KindGroup;
@@ -37,8 +38,9 @@ public final class SearchApi {
 
     private SearchApi() {}
 
-    /** Requests a record by the ID of a result, for a caller who may read the {@code allowed} data. */
-    public record ReadRecord(Owner owner, Set<KindGroup> allowed, String id) implements BusMessage {}
+    /** Requests a record by the ID of a result, for a caller as in {@link SearchRequest}. */
+    public record ReadRecord(Owner owner, Set<KindGroup> allowed, String id, boolean showsSecrets)
+            implements BusMessage {}
 
     /** A record, with the fields of {@link SearchHit}. It may lack texts while files of its kind are still being read. */
     public record FoundRecord(
@@ -52,7 +54,23 @@ public final class SearchApi {
             Optional<OrderDetails> order,
             boolean isCancelled,
             boolean mayLackTexts)
-            implements BusMessage {}
+            implements BusMessage {
+        /** Returns its own text, followed by those of its file or attachments. */
+        public String joinTexts() {
+            var text = new StringBuilder(texts.body());
+            for (FeedItem.FileText file : files) {
+                text.append(text.isEmpty() ? "" : "\n\n")
+                        .append(file.number() == 0 ? "" : "[Attachment: " + file.name() + "]\n");
+                List<String> pages = file.splitPages();
+                for (int i = 0; i < pages.size(); i++) {
+                    text.append(file.hasPages() ? "[Page " + (i + 1) + "]\n" : "")
+                            .append(DividedWord.removeJoints(pages.get(i)))
+                            .append('\n');
+                }
+            }
+            return text.toString();
+        }
+    }
 
     /** Requests the visits to a place, which is named as in {@link SearchRequest.Filters}. */
     public record ReadVisits(Owner owner, Set<KindGroup> allowed, String place) implements BusMessage {}

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param mode empty for hybrid if the model knows the query's language, otherwise words
  * @param parse whether filters are recognised in the text
  * @param zone of dates in the text and in the counts
+ * @param showsSecrets whether the user's own notes are unmasked, which they never are for a key or a language model
  */
 public record SearchRequest(
         Owner owner,
@@ -29,7 +30,8 @@ public record SearchRequest(
         boolean parse,
         Filters filters,
         Page page,
-        ZoneId zone)
+        ZoneId zone,
+        boolean showsSecrets)
         implements BusMessage {
     /** The longest query, in Unicode code points. */
     public static final int MAX_LENGTH = 4_000;
@@ -39,6 +41,11 @@ public record SearchRequest(
 
     public SearchRequest {
         allowed = Set.copyOf(allowed);
+    }
+
+    /** Returns this search with or without the secrets in the user's own notes. */
+    public SearchRequest withSecrets(boolean areShown) {
+        return new SearchRequest(owner, allowed, text, like, mode, parse, filters, page, zone, areShown);
     }
 
     /** How results are matched and ranked. */

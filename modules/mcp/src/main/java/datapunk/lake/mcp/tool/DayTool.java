@@ -4,7 +4,6 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -172,7 +171,7 @@ public final class DayTool {
     /** The user's own note on a day. It has no ID to read more with, so its text is whole. */
     private Item note(JsonObject note) {
         String date = note.getString("date");
-        String text = ForeignParts.remove(view.listWithheld(), ObservationKind.NOTE, note.getString("text"), false);
+        String text = view.abridgeNote(note.getString("text"));
         return new Item(
                 LocalDate.parse(date).atStartOfDay(zone).toInstant(),
                 JsonObject.of("kind", "note", "date", date, "text", text));

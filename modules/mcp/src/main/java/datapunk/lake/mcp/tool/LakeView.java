@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.RequestScope;
 import datapunk.lake.bus.cache.CachedJsonReader;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
@@ -135,13 +136,22 @@ public final class LakeView {
                 false,
                 new SearchRequest.Filters(Period.ALWAYS, List.of(kind), "", ""),
                 new SearchRequest.Page(sort, 1, Optional.empty()),
-                Arguments.UTC);
+                Arguments.UTC,
+                false);
         return bus.ask(SearchApi.SEARCH, search, request).await();
     }
 
     /** The groups whose {@link ForeignParts} the caller may not read. */
     List<KindGroup> listWithheld() {
         return ForeignParts.listWithheld(allowed);
+    }
+
+    /** Returns one of the user's own notes without its secrets, and without the parts that the caller may not read. */
+    String abridgeNote(String text) {
+        var note = new IngestApi.FindSecrets(List.of(new IngestApi.TitledText("", text)));
+        String masked =
+                bus.ask(IngestApi.MASK_NOTES, note, request).await().texts().getFirst();
+        return ForeignParts.remove(listWithheld(), ObservationKind.NOTE, masked, false);
     }
 
     /** All pages of a list of the timeline. */

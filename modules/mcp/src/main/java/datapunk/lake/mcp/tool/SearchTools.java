@@ -8,8 +8,6 @@ import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
-import datapunk.lake.bus.store.feed.FeedItem;
-import datapunk.lake.model.DividedWord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.Future;
@@ -119,7 +117,8 @@ public final class SearchTools {
                         arguments.text("person").orElse(""),
                         arguments.text("place").orElse("")),
                 new SearchRequest.Page(sort, arguments.integer("limit", DEFAULT_LIMIT), arguments.text("cursor")),
-                zone);
+                zone,
+                false);
         Future<QuestionReply> asked =
                 QuestionReply.ask(view.bus(), new AnswersApi.Interpret(request, 0, true), true, true, view.request());
         SearchResults found =
@@ -185,7 +184,7 @@ public final class SearchTools {
 
     private static JsonObject record(LakeView view, Arguments arguments) {
         ZoneId zone = arguments.zone().orElse(Arguments.UTC);
-        var request = new SearchApi.ReadRecord(view.owner(), view.allowed(), arguments.required("id"));
+        var request = new SearchApi.ReadRecord(view.owner(), view.allowed(), arguments.required("id"), false);
         SearchApi.FoundRecord found = view.bus().ask(SearchApi.READ, request).await();
         JsonObject result = JsonObject.of("id", found.id(), "kind", found.kind(), "source", found.source());
         found.time().ifPresent(time -> result.put("time", Results.time(time, zone)));
@@ -202,7 +201,7 @@ public final class SearchTools {
             result.put("notices", JsonArray.of("Some files are still being read, so this text may be incomplete."));
         }
 
-        String text = joinTexts(found);
+        String text = found.joinTexts();
         int length = text.codePointCount(0, text.length());
         int from = Math.min(arguments.integer("offset", 0), length);
         int to = Math.min(from + PAGE_CHARACTERS, length);
@@ -211,21 +210,6 @@ public final class SearchTools {
             result.put("next_offset", to);
         }
         return result.put("text", text.substring(text.offsetByCodePoints(0, from), text.offsetByCodePoints(0, to)));
-    }
-
-    private static String joinTexts(SearchApi.FoundRecord found) {
-        var text = new StringBuilder(found.texts().body());
-        for (FeedItem.FileText file : found.files()) {
-            text.append(text.isEmpty() ? "" : "\n\n")
-                    .append(file.number() == 0 ? "" : "[Attachment: " + file.name() + "]\n");
-            List<String> pages = file.splitPages();
-            for (int i = 0; i < pages.size(); i++) {
-                text.append(file.hasPages() ? "[Page " + (i + 1) + "]\n" : "")
-                        .append(DividedWord.removeJoints(pages.get(i)))
-                        .append('\n');
-            }
-        }
-        return text.toString();
     }
 
     private static JsonObject hit(SearchHit hit, ZoneId zone) {

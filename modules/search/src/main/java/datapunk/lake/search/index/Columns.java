@@ -46,8 +46,8 @@ public final class Columns {
     private static final int KIND_MASK = 63;
     private static final int WALL_CLOCK = 64;
     private static final int PARTS_SHIFT = 7;
-    private static final int OMITTED_SHIFT = 9;
-    private static final int LANGUAGE_SHIFT = 11;
+    private static final int OMITTED_SHIFT = 10;
+    private static final int LANGUAGE_SHIFT = 13;
 
     private final NumericDocValues times;
     private final NumericDocValues flags;

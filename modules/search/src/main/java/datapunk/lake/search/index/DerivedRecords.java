@@ -65,17 +65,43 @@ public final class DerivedRecords {
                     List.of(),
                     item.labels() + " " + String.join(", ", words),
                     new FeedItem.Tags(
-                            words.stream().map(PlaceCategories::toLabel).toList(), false, false, Map.of()),
+                            words.stream().map(PlaceCategories::toLabel).toList(),
+                            false,
+                            false,
+                            item.tags().envelope()),
                     item.cell(),
                     item.userCell(),
                     false);
+        }
+
+        private Derived withMaskedText(String masked) {
+            var tags = new FeedItem.Tags(List.of(), false, false, Map.of(Editions.MASKED_TEXT, masked));
+            var tagged = new FeedItem(
+                    item.key(),
+                    item.version(),
+                    item.kind(),
+                    item.feed(),
+                    item.wallClock(),
+                    item.texts(),
+                    item.files(),
+                    item.labels(),
+                    tags,
+                    item.cell(),
+                    item.userCell(),
+                    item.isAudio());
+            return new Derived(tagged, placeId, lon, lat, stops, days, streetLabel, category);
         }
     }
 
     static List<Derived> read(Feed feed) throws IOException {
         List<Derived> records = new ArrayList<>();
         list(feed, LifePart.PLACES).forEach(place -> records.add(place(place)));
-        list(feed, LifePart.NOTES).forEach(note -> records.add(note(note)));
+        List<JsonObject> notes = list(feed, LifePart.NOTES);
+        List<String> masked = feed.maskNotes(
+                notes.stream().map(note -> note.getString("text")).toList());
+        for (int i = 0; i < notes.size(); i++) {
+            records.add(note(notes.get(i), masked.get(i)));
+        }
         JsonObject life =
                 feed.json(new Question.Overview(feed.owner(), Optional.empty())).getJsonObject("life");
         if (life != null) {
@@ -125,15 +151,16 @@ public final class DerivedRecords {
                 whole.item(), id, whole.lon(), whole.lat(), List.of(), 0, isLabelled ? street : "", category);
     }
 
-    private static Derived note(JsonObject note) {
+    private static Derived note(JsonObject note, String masked) {
         String date = note.getString("date", note.getString("first_day"));
-        return derived(
+        Derived typed = derived(
                 key("note " + note.getString("id"), date == null ? FeedItem.NO_TIME : midnight(date)),
                 ObservationKind.NOTE,
                 Texts.of("", note.getString("text")),
                 "",
                 note,
                 note.getJsonObject("place", new JsonObject()).getString("id", ""));
+        return masked.equals(note.getString("text")) ? typed : typed.withMaskedText(masked);
     }
 
     private static Derived trip(JsonObject trip, JsonArray towns) {

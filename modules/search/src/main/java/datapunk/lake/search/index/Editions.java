@@ -14,16 +14,20 @@ import java.util.stream.IntStream;
 /**
  * A record with {@link ForeignParts} has a document for each selection of them, and a caller sees exactly one: that
  * without the parts which it may not read. So neither a match nor a count depends on those. A file that is such a part
- * has only its whole edition.
+ * has only its whole edition. The user's own notes are stored as they were typed, so their secrets are a part too.
  *
- * <p>Parts are given as masks, with a bit for each of {@link ForeignParts#GROUPS}.
+ * <p>Parts are given as masks, with a bit for each of {@link ForeignParts#GROUPS} and one for the secrets.
  */
 public final class Editions {
-    /** The mask of all parts. */
-    static final int ALL = (1 << ForeignParts.GROUPS.size()) - 1;
+    /** The entry in the envelope of a note with secrets that has its text without them. */
+    static final String MASKED_TEXT = "maskedtext";
 
+    private static final int SECRETS = 1 << ForeignParts.GROUPS.size();
     private static final int MONEY = 1 << ForeignParts.GROUPS.indexOf(KindGroup.MONEY);
     private static final int PLACES = 1 << ForeignParts.GROUPS.indexOf(KindGroup.PLACES);
+
+    /** The mask of all parts. */
+    static final int ALL = MONEY | PLACES | SECRETS;
 
     /** The parts that a record has, and those of them that one of its documents lacks. */
     record Edition(int parts, int omitted) {}
@@ -37,6 +41,15 @@ public final class Editions {
         return (allowed.contains(KindGroup.MONEY) ? 0 : MONEY) | (allowed.contains(KindGroup.PLACES) ? 0 : PLACES);
     }
 
+    /** Returns the part for secrets if one of these records has any, or else no part. */
+    public static int findSecrets(List<DerivedRecords.Derived> records) {
+        return records.stream().anyMatch(record -> hasSecrets(record.item())) ? SECRETS : 0;
+    }
+
+    private static boolean hasSecrets(FeedItem item) {
+        return item.tags().envelope().containsKey(MASKED_TEXT);
+    }
+
     /** Lists the editions of a record, the whole one first. */
     static List<Edition> list(FeedItem item) {
         if (isStatementFile(item) || isMapPin(item)) {
@@ -46,7 +59,8 @@ public final class Editions {
                 || (!ForeignParts.occurIn(item.kind()) && item.files().isEmpty())) {
             return PLAIN;
         }
-        int parts = IntStream.of(MONEY, PLACES).filter(part -> has(item, part)).sum();
+        int parts =
+                IntStream.of(MONEY, PLACES).filter(part -> has(item, part)).sum() | (hasSecrets(item) ? SECRETS : 0);
         return IntStream.rangeClosed(0, parts)
                 .filter(omitted -> (omitted & ~parts) == 0)
                 .mapToObj(omitted -> new Edition(parts, omitted))
@@ -77,6 +91,9 @@ public final class Editions {
             return item;
         }
         Texts texts = item.texts();
+        if ((parts & SECRETS) != 0) {
+            texts = texts.withBody(item.tags().envelope().getOrDefault(MASKED_TEXT, texts.body()));
+        }
         for (int bit = 0; bit < ForeignParts.GROUPS.size(); bit++) {
             if ((parts & (1 << bit)) != 0) {
                 texts = ForeignParts.remove(ForeignParts.GROUPS.get(bit), item.kind(), texts, item.isLocation());

@@ -1,6 +1,7 @@
 package datapunk.lake.search.index;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.mail.ContactApi;
 import datapunk.lake.bus.media.DocumentApi;
 import datapunk.lake.bus.media.MediaApi;
@@ -23,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 import java.util.zip.GZIPInputStream;
 
 /** One account's data in the store. Calls block, so they must not run on an event loop. */
 public record Feed(Bus bus, Owner owner) {
     private static final int DAYS_PER_CALL = 2_000;
+    private static final int NOTES_PER_CALL = 100;
 
     /** Receives items one at a time. */
     public interface ItemConsumer {
@@ -107,6 +110,16 @@ public record Feed(Bus bus, Owner owner) {
 
     ContactApi.Contacts readContacts() {
         return bus.ask(ContactApi.READ, new ContactApi.ReadContacts(owner)).await();
+    }
+
+    /** Returns the texts of the user's notes without their secrets, in the same order. */
+    List<String> maskNotes(List<String> texts) {
+        return texts.stream()
+                .map(text -> new IngestApi.TitledText("", text))
+                .gather(Gatherers.windowFixed(NOTES_PER_CALL))
+                .flatMap(notes ->
+                        bus.ask(IngestApi.MASK_NOTES, new IngestApi.FindSecrets(notes)).await().texts().stream())
+                .toList();
     }
 
     JsonObject json(Question question) throws IOException {

@@ -33,7 +33,7 @@ public final class CallerRecords implements VisibleRecords {
 
     /** The records of a caller who may read the {@code allowed} data. */
     public CallerRecords(IndexSnapshot snapshot, Set<KindGroup> allowed, ZoneId zone) {
-        this(new Matcher(snapshot, RecordFilter.visible(allowed, snapshot, zone)));
+        this(new Matcher(snapshot, RecordFilter.visible(allowed, false, snapshot, zone)));
     }
 
     CallerRecords(Matcher visible) {

@@ -23,7 +23,7 @@ import java.util.UUID;
  */
 record ReadableRecords(
         long kinds, long chatFileKinds, long fileKinds, Set<UUID> files, Set<UUID> withheld, int withheldParts) {
-    static ReadableRecords load(Set<KindGroup> allowed, IndexSnapshot snapshot) {
+    static ReadableRecords load(Set<KindGroup> allowed, boolean showsSecrets, IndexSnapshot snapshot) {
         long kinds = Kinds.of(allowed);
         boolean hasAll = Long.bitCount(kinds) == Kinds.COUNT;
         Map<UUID, String> files = hasAll ? Map.of() : snapshot.listChatFiles().kinds();
@@ -36,11 +36,11 @@ record ReadableRecords(
                 fileKinds,
                 files.keySet(),
                 withheld,
-                Editions.findWithheld(allowed));
+                Editions.findWithheld(allowed) | (showsSecrets ? 0 : Editions.findSecrets(snapshot.derived())));
     }
 
-    boolean hasAllKinds() {
-        return Long.bitCount(kinds) == Kinds.COUNT;
+    boolean hasEverything() {
+        return Long.bitCount(kinds) == Kinds.COUNT && withheldParts == 0;
     }
 
     boolean hasChats() {

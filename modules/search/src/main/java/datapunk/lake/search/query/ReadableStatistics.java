@@ -39,12 +39,12 @@ public final class ReadableStatistics {
 
     /** Counts the records. */
     public int countRecords() throws IOException {
-        return readable.hasAllKinds() ? reader.maxDoc() : readTotals().count();
+        return readable.hasEverything() ? reader.maxDoc() : readTotals().count();
     }
 
     /** Counts the records that have a term. */
     public synchronized int countRecords(Term term) throws IOException {
-        if (readable.hasAllKinds()) {
+        if (readable.hasEverything()) {
             return reader.docFreq(term);
         }
         Integer known = frequencies.get(term);
@@ -65,7 +65,7 @@ public final class ReadableStatistics {
 
     /** Creates a searcher that scores with these figures. */
     IndexSearcher createSearcher() {
-        return readable.hasAllKinds() ? new IndexSearcher(reader) : new Searcher();
+        return readable.hasEverything() ? new IndexSearcher(reader) : new Searcher();
     }
 
     private synchronized Totals readTotals() throws IOException {

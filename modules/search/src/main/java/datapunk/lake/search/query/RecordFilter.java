@@ -33,7 +33,7 @@ record RecordFilter(
     private static final int MAX_PLACES = 4;
 
     /** Everything that a caller may read. */
-    static RecordFilter visible(Set<KindGroup> allowed, IndexSnapshot snapshot, ZoneId zone) {
+    static RecordFilter visible(Set<KindGroup> allowed, boolean showsSecrets, IndexSnapshot snapshot, ZoneId zone) {
         // The offset at New Year, so that years are counted exactly.
         long offset = LocalDate.now(zone)
                         .withDayOfYear(1)
@@ -41,7 +41,7 @@ record RecordFilter(
                         .getOffset()
                         .getTotalSeconds()
                 * 1_000L;
-        ReadableRecords readable = ReadableRecords.load(allowed, snapshot);
+        ReadableRecords readable = ReadableRecords.load(allowed, showsSecrets, snapshot);
         return new RecordFilter(
                 readable,
                 new ReadableStatistics(snapshot.reader(), readable),
@@ -102,7 +102,10 @@ record RecordFilter(
     }
 
     boolean matchesAll() {
-        return Long.bitCount(kinds & readable.kinds()) == Kinds.COUNT && period.matchesAll() && places.isEmpty();
+        return readable.hasEverything()
+                && Long.bitCount(kinds & readable.kinds()) == Kinds.COUNT
+                && period.matchesAll()
+                && places.isEmpty();
     }
 
     boolean matches(Columns document) throws IOException {

@@ -67,7 +67,8 @@ public final class Search {
     /** Prepares a search that has passed {@link Requests#check}. */
     public Search(SearchRequest request, IndexSnapshot snapshot, RosterCache rosters) throws IOException {
         this.request = request;
-        visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, request.zone()));
+        visible = new Matcher(
+                snapshot, RecordFilter.visible(request.allowed(), request.showsSecrets(), snapshot, request.zone()));
         places = new Places(visible);
         persons = new PersonFilter(new CallerRecords(visible), rosters);
         original = request.like().isEmpty()
@@ -121,7 +122,8 @@ public final class Search {
 
     /** The whole record of a result. */
     public static SearchApi.FoundRecord read(SearchApi.ReadRecord request, IndexSnapshot snapshot) throws IOException {
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));
+        var visible = new Matcher(
+                snapshot, RecordFilter.visible(request.allowed(), request.showsSecrets(), snapshot, ZoneOffset.UTC));
         ResultId.Found found = ResultId.parse(request.id()).find(visible);
         var plain = new Highlighter(Set.of(), Set.of(), List.of());
         SearchHit hit = new Hits(
@@ -147,7 +149,7 @@ public final class Search {
     /** The times that a place filter matches. */
     public static SearchApi.Visits findVisits(SearchApi.ReadVisits request, IndexSnapshot snapshot) {
         Requests.check(request);
-        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), snapshot, ZoneOffset.UTC));
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), false, snapshot, ZoneOffset.UTC));
         List<Period> visits = new Places(visible).filter(request.place()).visits();
         if (visits.isEmpty()) {
             throw Fault.missing(

@@ -208,7 +208,8 @@ public final class CallerData implements Closeable {
                     false,
                     new SearchRequest.Filters(Period.ALWAYS, List.of(ObservationKind.MEDIA.code()), "", ""),
                     new SearchRequest.Page(SearchRequest.Sort.NEWEST, 1, Optional.empty()),
-                    asker.zone());
+                    asker.zone(),
+                    false);
             found = new Search(request, openIndex().snapshot(), rosters).listPhotoMatches(photos);
             photosShowing.put(subject, found);
         }

@@ -43,7 +43,7 @@ final class SearchJson {
                 .put("source", record.source())
                 .put("time", record.time().map(Instant::toString).orElse(null))
                 .put("title", record.texts().title())
-                .put("text", record.texts().body())
+                .put("text", record.joinTexts())
                 .put("people", new JsonArray(record.texts().people()))
                 .put("links", new JsonArray(record.texts().links()));
         record.payment().ifPresent(amount -> json.put("payment", RecordJson.write(amount)));

@@ -51,7 +51,8 @@ final class SearchRequestParser {
                 params.flag("parse", mode.isEmpty()),
                 filters,
                 page,
-                ZoneId.of(params.zone()));
+                ZoneId.of(params.zone()),
+                false);
     }
 
     private static List<String> kinds(MultiMap values) {

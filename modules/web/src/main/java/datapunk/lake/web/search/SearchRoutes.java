@@ -10,6 +10,7 @@ import datapunk.lake.bus.search.ImmichSearchApi;
 import datapunk.lake.bus.search.QuestionReply;
 import datapunk.lake.bus.search.QuotesApi;
 import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.web.api.GenerationHeader;
 import datapunk.lake.web.auth.Caller;
@@ -63,10 +64,14 @@ public final class SearchRoutes {
         router.put("/api/search/settings").handler(JsonBody.receiver()).handler(this::configure);
     }
 
+    private static SearchRequest parse(Caller caller, MultiMap values) {
+        return SearchRequestParser.parse(caller.owner(), caller.allowed(), values)
+                .withSecrets(caller.key().isEmpty());
+    }
+
     private void search(RoutingContext ctx) {
         MultiMap values = SearchParams.of(ctx, SearchRequestParser.NAMES);
-        var request =
-                SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
+        SearchRequest request = parse(Caller.of(ctx), values);
         boolean days = new Params(values).flag("days", false);
         boolean wantsAnswer = new Params(values).flag("answer", true);
         boolean wantsQuotes = new Params(values).flag("quotes", wantsAnswer);
@@ -82,9 +87,7 @@ public final class SearchRoutes {
     }
 
     private void findQuotes(RoutingContext ctx) {
-        Caller caller = Caller.of(ctx);
-        var request =
-                SearchRequestParser.parse(caller.owner(), caller.allowed(), SearchParams.of(ctx, QUOTE_PARAMETERS));
+        SearchRequest request = parse(Caller.of(ctx), SearchParams.of(ctx, QUOTE_PARAMETERS));
         send(ctx, bus.ask(QuotesApi.FIND, request, Responses.scopeOf(ctx)).map(RecordJson::write));
     }
 
@@ -114,7 +117,8 @@ public final class SearchRoutes {
                 .text("id")
                 .orElseThrow(() -> Params.malformed("id", "is missing. Use the ID of a search result."));
         Caller caller = Caller.of(ctx);
-        var request = new SearchApi.ReadRecord(caller.owner(), caller.allowed(), id);
+        var request = new SearchApi.ReadRecord(
+                caller.owner(), caller.allowed(), id, caller.key().isEmpty());
         send(ctx, bus.ask(SearchApi.READ, request).map(SearchJson::record));
     }
 
