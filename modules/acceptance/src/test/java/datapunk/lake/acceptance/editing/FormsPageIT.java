@@ -22,14 +22,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Forms keep what was typed when a save fails or conflicts, and across a reload. */
 class FormsPageIT extends BrowserTestCase {
-    private static final Predicate<String> API = url -> url.contains("/api/");
+    private static final Pattern API = Pattern.compile("/api/");
     private static final String ALBUM = "0123456789abcdef0123456789abcdef";
     private static final String DAY = "#/day/2024-04-03";
     private static final String FIELD = "textarea, input:not([type=range]), select";

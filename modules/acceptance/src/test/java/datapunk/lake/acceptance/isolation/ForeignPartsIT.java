@@ -47,7 +47,7 @@ class ForeignPartsIT {
             <en-export><note><title>Bank</title><created>20190420T100000Z</created><content><![CDATA[<en-note>
             <div>Zqnote</div><div>is about</div><div>the bank</div><table><tr><td>Date</td><td>Amount</td><td>Payee</td></tr>
             <tr><td>2019-04-01</td><td>-3.50</td><td>Kiosk</td></tr><tr><td>2019-04-02</td><td>-4.50</td><td>Zqinline</td></tr>
-            </table></en-note>]]></content><resource><data encoding="base64">%s</data><mime>text/csv</mime>
+            </table></en-note>]]></content><resource><data encoding="base64">TABLE</data><mime>text/csv</mime>
             <resource-attributes><file-name>bank.csv</file-name></resource-attributes></resource></note></en-export>""";
     private static final String EMAIL = """
             From: bank@example.org
@@ -64,7 +64,7 @@ class ForeignPartsIT {
             Content-Type: text/csv
             Content-Disposition: attachment; filename=april.csv
 
-            %s--b--
+            TABLE--b--
             """;
 
     private final LakeUnderTest lake = PackageLake.newAccount();
@@ -85,10 +85,12 @@ class ForeignPartsIT {
                         "chat/sent.qif",
                         "!Type:Bank\nD04/20/2019\nT-9.90\nPZqsent\n^\n",
                         "Notes.enex",
-                        NOTEBOOK.formatted(Base64.getEncoder()
-                                .encodeToString(writeTable("Zqattached").getBytes(UTF_8))),
+                        NOTEBOOK.replace(
+                                "TABLE",
+                                Base64.getEncoder()
+                                        .encodeToString(writeTable("Zqattached").getBytes(UTF_8))),
                         "april.eml",
-                        EMAIL.formatted(writeTable("Zqmailed")),
+                        EMAIL.replace("TABLE", writeTable("Zqmailed")),
                         "card.csv",
                         writeTable("Zqcard"),
                         // Only its proposal shows that this may be a statement.

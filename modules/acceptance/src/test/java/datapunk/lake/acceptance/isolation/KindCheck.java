@@ -44,9 +44,10 @@ record KindCheck(Household household, Account member) {
                 .filter(mask -> Integer.bitCount(mask) == ROUNDS / 2)
                 .toArray();
         // The step spreads the kinds evenly over the rounds.
-        return Stream.of(KindGroup.values())
-                .filter(kind -> (rounds[kind.ordinal() * 3 % rounds.length] & (1 << round)) != 0)
-                .map(KindGroup::code)
+        KindGroup[] kinds = KindGroup.values();
+        return IntStream.range(0, kinds.length)
+                .filter(index -> (rounds[index * 3 % rounds.length] & (1 << round)) != 0)
+                .mapToObj(index -> kinds[index].code())
                 .toList();
     }
 

@@ -48,7 +48,7 @@ public enum DiskEncryption {
         return Path.of("/sys/dev/block", major + ":" + minor);
     }
 
-    /** A volume of LVM or RAID is encrypted if all that it is made of is. @param device its folder in sysfs */
+    /** That of a device, by its folder in sysfs. A volume of LVM or RAID is encrypted if all its parts are. */
     static DiskEncryption ofDevice(Path device) throws IOException {
         Path mapping = device.resolve("dm/uuid");
         if (!Files.isDirectory(device) || Files.exists(device.resolve("loop"))) {

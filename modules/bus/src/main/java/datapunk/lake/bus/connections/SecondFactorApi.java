@@ -40,7 +40,11 @@ public final class SecondFactorApi {
     /** Names the account of a call. */
     public record FactorOwner(Owner owner) implements BusMessage {}
 
-    /** Begins a set-up. @param secretHash that of the session, or empty without one */
+    /**
+     * Begins a set-up.
+     *
+     * @param secretHash that of the session, or empty without one
+     */
     public record BeginFactor(Owner owner, String secretHash) implements BusMessage {}
 
     /**

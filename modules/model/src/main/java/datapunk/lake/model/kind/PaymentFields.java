@@ -78,6 +78,6 @@ final class PaymentFields {
     /** An amount may also be one of water, so something else must speak of money. */
     private boolean arePayments() {
         int rows = Math.min(dates, Math.max(amounts, currencies));
-        return hasParty && amounts > 0 ? rows > 0 : rows > 1 && (hasCentsOrSign || currencies > 0);
+        return (hasParty && amounts > 0) ? rows > 0 : rows > 1 && (hasCentsOrSign || currencies > 0);
     }
 }
