@@ -72,7 +72,7 @@ export const sharing: typeof en = {
     unnamed: 'Ort ohne Namen',
     oftenSlept: 'Hier übernachtest du oft oder seit Kurzem',
     covered: 'Mit einem Ort in der Nähe verborgen',
-    hint: 'Mit einem Ort werden auch die Strecken, Fotos und Orte im Umkreis von einigen hundert Metern verborgen.',
+    hint: 'Mit einem Ort werden auch die Strecken, Fotos und Orte im Umkreis von einigen hundert Metern verborgen, außerhalb von Städten etwa einem Kilometer.',
   },
   picker: {
     chat: 'Aus Chat',

@@ -69,7 +69,7 @@ export const sharing = {
     unnamed: 'Unnamed place',
     oftenSlept: 'You often sleep here, or did recently',
     covered: 'Hidden along with a place nearby',
-    hint: 'Hiding a place also hides the routes, photos and places within a few hundred metres.',
+    hint: 'Hiding a place also hides the routes, photos and places within a few hundred metres, or about a kilometre outside towns.',
   },
   picker: {
     chat: 'Chat',

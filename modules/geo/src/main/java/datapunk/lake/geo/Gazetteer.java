@@ -29,6 +29,9 @@ public final class Gazetteer {
     /** Up to this distance from its centre, a district names a position. */
     private static final double DISTRICT_KM = 2;
 
+    /** A town ends at this multiple of its reach, which gives it about 1,400 inhabitants on each square kilometre. */
+    private static final double TOWN_EDGE = 1.5;
+
     private static final String TAB = "\t";
 
     /** A region; all of its cells share this object. */
@@ -95,6 +98,12 @@ public final class Gazetteer {
         int district = districts.nearest(lon, lat);
         boolean isNear = district != TownTree.NONE && districts.kilometresTo(district, lon, lat) <= DISTRICT_KM;
         return isNear ? districts.nameOf(district) : "";
+    }
+
+    /** Whether a position in degrees is probably among the houses of a town, judged by the town's population. */
+    public boolean isInTown(double lon, double lat) {
+        int town = towns.nearest(lon, lat);
+        return town != TownTree.NONE && towns.kilometresTo(town, lon, lat) <= TOWN_EDGE * towns.reachKilometresOf(town);
     }
 
     /** The IANA time zone of a level-16 cell; on the open sea Etc/GMT±n by longitude. */

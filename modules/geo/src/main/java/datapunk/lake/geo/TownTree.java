@@ -103,6 +103,11 @@ final class TownTree {
         return new Search(vector(lon, lat), ANY_COUNTRY).kilometresTo(town);
     }
 
+    /** The radius that a town would have with about 3,200 inhabitants on each square kilometre. */
+    double reachKilometresOf(int town) {
+        return (reaches[town] & 0xFF) / 10.0;
+    }
+
     /** The nearest town of any country within 100 km, or {@link #NONE}. */
     int nearest(double lon, double lat) {
         return new Search(vector(lon, lat), ANY_COUNTRY).run();
@@ -156,7 +161,7 @@ final class TownTree {
                 return;
             }
             double distance = arc(square);
-            double score = distance - (reaches[town] & 0xFF) / 10.0;
+            double score = distance - reachKilometresOf(town);
             if (distance <= FARTHEST_KM && score < bestScore) {
                 best = town;
                 bestScore = score;

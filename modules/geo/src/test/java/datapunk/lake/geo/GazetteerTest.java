@@ -13,6 +13,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GazetteerTest {
     private final Gazetteer gazetteer = Gazetteer.load();
 
+    @ParameterizedTest(name = "{3}")
+    @CsvSource({
+        "52.4811, 13.4353, true, Neukölln",
+        "40.6782, -73.9442, true, Brooklyn",
+        "52.0907, 5.1214, true, Utrecht",
+        "49.3780, 10.1790, true, Rothenburg ob der Tauber",
+        "53.1680, 9.9590, false, Wilsede",
+        "54.4560, -2.1600, false, Tan Hill",
+        "41.4700, -92.8000, false, a farm in Iowa",
+        "-29.0500, 136.2000, false, the Outback"
+    })
+    void townsAreToldFromTheCountryside(double lat, double lon, boolean isInTown, String name) {
+        assertEquals(isInTown, gazetteer.isInTown(lon, lat), name);
+    }
+
     @ParameterizedTest(name = "{5}")
     @CsvSource({
         "52.5200, 13.4050, DE, DE-BE, Europe/Berlin, Berlin",

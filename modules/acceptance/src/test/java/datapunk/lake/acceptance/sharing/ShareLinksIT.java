@@ -234,7 +234,8 @@ class ShareLinksIT {
     @Test
     void theRoutesOfALongLinkAreThinnedAndStayOutOfZones() {
         var cleo = GeofenceAccount.join(lake, "Cleo");
-        JsonObject area = json(201, cleo.send("POST", "/api/privacy-zones", "{'name':'Pond','lon':9,'lat':0}"))
+        JsonObject area = json(
+                        201, cleo.send("POST", "/api/privacy-zones", "{'name':'Pontianak','lon':109.33,'lat':0}"))
                 .getJsonObject("hidden_area");
         // Each of 150 moves has 1,000 points, and makes one tight bend around the hidden area at its second point.
         lake.database().execute("""

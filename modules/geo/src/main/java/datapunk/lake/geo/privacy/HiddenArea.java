@@ -23,18 +23,18 @@ public record HiddenArea(double lon, double lat, int radius) {
     private record Step(int minRadius, int shortest, int longest) {}
 
     /**
-     * The area that hides a zone.
+     * The area that hides a zone. Outside towns, a small area may have only one house, so every zone takes all steps.
      *
      * @param radius of the zone, metres
      * @param secret of the account; it decides the shift
      */
-    public static HiddenArea around(double lon, double lat, int radius, String secret) {
+    public static HiddenArea around(double lon, double lat, int radius, String secret, boolean isInTown) {
         ByteBuffer random = ByteBuffer.wrap(new Sha256()
                 .add(secret + " " + Math.round(lon / CELL) + " " + Math.round(lat / CELL))
                 .bytes());
         var area = new HiddenArea(lon, lat, radius);
         for (Step step : STEPS) {
-            if (radius >= step.minRadius()) {
+            if (radius >= step.minRadius() || !isInTown) {
                 double inner = Math.pow(step.shortest(), 2);
                 double metres = Math.sqrt(inner + nextFraction(random) * (Math.pow(step.longest(), 2) - inner));
                 Coordinate centre = area.travel(2 * Math.PI * nextFraction(random), metres);

@@ -30,7 +30,7 @@ class RouteClipperTest {
                 zones.add(new HiddenArea(centre.lon(), centre.lat(), random.nextInt(200, i == 0 ? 5001 : 800)));
             }
             var clipper = new RouteClipper(zones.stream()
-                    .map(zone -> HiddenArea.around(zone.lon(), zone.lat(), zone.radius(), "" + random.nextLong()))
+                    .map(zone -> HiddenArea.around(zone.lon(), zone.lat(), zone.radius(), "" + random.nextLong(), true))
                     .toList());
             List<RoutePoint> route = new ArrayList<>();
             for (int i = 0; i < 30; i++) {
@@ -57,7 +57,7 @@ class RouteClipperTest {
         for (int trial = 0; trial < 60; trial++) {
             RoutePoint home = pickHome();
             int radius = trial % 2 == 0 ? 200 : random.nextInt(200, 3000);
-            HiddenArea shifted = HiddenArea.around(home.lon(), home.lat(), radius, "secret " + trial);
+            HiddenArea shifted = HiddenArea.around(home.lon(), home.lat(), radius, "secret " + trial, trial % 4 < 2);
             var unshifted = new HiddenArea(home.lon(), home.lat(), shifted.radius());
 
             assertTrue(measureFitError(home, unshifted) < 10, "the fit finds the centre of a plain circle");
@@ -71,7 +71,7 @@ class RouteClipperTest {
         int visible = 0;
         for (int trial = 0; trial < 300; trial++) {
             RoutePoint home = pickHome();
-            var clipper = new RouteClipper(List.of(HiddenArea.around(home.lon(), home.lat(), 200, "s" + trial)));
+            var clipper = new RouteClipper(List.of(HiddenArea.around(home.lon(), home.lat(), 200, "s" + trial, true)));
             List<RoutePoint> one = new ArrayList<>();
             List<RoutePoint> other = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
@@ -118,16 +118,23 @@ class RouteClipperTest {
 
     @Test
     void redrawingOrResizingAZoneGivesNoSecondSample() {
-        HiddenArea first = HiddenArea.around(13.4, 52.5, 200, "secret");
-        HiddenArea resized = HiddenArea.around(13.4, 52.5, 900, "secret");
-        HiddenArea redrawn = HiddenArea.around(13.4001, 52.5001, 200, "secret");
+        HiddenArea first = HiddenArea.around(13.4, 52.5, 200, "secret", true);
+        HiddenArea resized = HiddenArea.around(13.4, 52.5, 900, "secret", true);
+        HiddenArea redrawn = HiddenArea.around(13.4001, 52.5001, 200, "secret", true);
 
         assertEquals(new HiddenArea(first.lon(), first.lat(), 1200), resized);
         assertEquals(first.lon() + 0.0001, redrawn.lon(), 1e-7);
         assertEquals(first.lat() + 0.0001, redrawn.lat(), 1e-7);
-        assertNotEquals(first, HiddenArea.around(13.4, 52.5, 200, "another"));
+        assertNotEquals(first, HiddenArea.around(13.4, 52.5, 200, "another", true));
         assertNotEquals(
-                first.lat(), HiddenArea.around(13.5, 52.5, 200, "secret").lat());
+                first.lat(), HiddenArea.around(13.5, 52.5, 200, "secret", true).lat());
+    }
+
+    @Test
+    void outsideTownsTheSmallestZoneIsShiftedLikeALargeOne() {
+        HiddenArea large = HiddenArea.around(13.4, 52.5, 1000, "secret", true);
+        assertEquals(
+                new HiddenArea(large.lon(), large.lat(), 1400), HiddenArea.around(13.4, 52.5, 200, "secret", false));
     }
 
     /** Fits a circle by least squares to the starts of 100 routes from home, and returns its distance from home. */

@@ -2,6 +2,7 @@ package datapunk.lake.store.share;
 
 import datapunk.lake.bus.store.share.PrivacyZone;
 import datapunk.lake.bus.store.share.ZoneApi.Centre;
+import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.Geodesy;
 import datapunk.lake.geo.privacy.HiddenArea;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -37,7 +38,7 @@ final class ZoneReader {
                     isHome,
                     row.getBoolean("enabled"),
                     !isHome || homes.stream().noneMatch(home -> isAt(home, lon, lat)),
-                    HiddenArea.around(lon, lat, radius, secret)));
+                    hide(lon, lat, radius, secret)));
         }
         for (Centre home : homes) {
             if (zones.stream().noneMatch(zone -> zone.home() && isAt(home, zone.lon(), zone.lat()))) {
@@ -56,8 +57,12 @@ final class ZoneReader {
         String secret = snapshot.rows(ZoneReader.class, "zone_homes").getFirst().getString(0);
         return places.stream()
                 .map(place -> PlaceId.position(PlaceId.cell(place)))
-                .map(middle -> HiddenArea.around(middle[0], middle[1], PrivacyZone.MIN_RADIUS, secret))
+                .map(middle -> hide(middle[0], middle[1], PrivacyZone.MIN_RADIUS, secret))
                 .toList();
+    }
+
+    private static HiddenArea hide(double lon, double lat, int radius, String secret) {
+        return HiddenArea.around(lon, lat, radius, secret, Gazetteer.load().isInTown(lon, lat));
     }
 
     private static List<Centre> readHomes(Row account) {
@@ -81,7 +86,7 @@ final class ZoneReader {
         UUID id =
                 UUID.nameUUIDFromBytes((secret + " " + home.lon() + " " + home.lat()).getBytes(StandardCharsets.UTF_8));
         int radius = PrivacyZone.MIN_RADIUS;
-        HiddenArea area = HiddenArea.around(home.lon(), home.lat(), radius, secret);
+        HiddenArea area = hide(home.lon(), home.lat(), radius, secret);
         return new PrivacyZone(id, "", home.lon(), home.lat(), radius, true, true, false, area);
     }
 }
