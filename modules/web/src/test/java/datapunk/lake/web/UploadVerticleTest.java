@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,8 +18,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -307,6 +311,24 @@ class UploadVerticleTest {
         assertEquals("upload-too-large", reply.json().getString("code"));
         assertEquals("0", offset(hash));
         assertEquals(413, patch(hash, 999_999_999_999_999L, file, 0, 1).status());
+    }
+
+    @Test
+    void aClientThatSendsALongBodyBeforeItReadsGetsTheRefusal() throws IOException {
+        int mebibytes = 65;
+        try (var socket = new Socket("127.0.0.1", rig.port())) {
+            String head =
+                    "PATCH /api/uploads/" + "d".repeat(64) + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
+                            + WebRig.LOCAL_KEY + "\r\nContent-Length: " + (mebibytes << 20) + "\r\n\r\n";
+            String answer = assertTimeoutPreemptively(Duration.ofSeconds(WebRig.GUARD_SECONDS), () -> {
+                socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                for (int i = 0; i < mebibytes; i++) {
+                    socket.getOutputStream().write(new byte[1 << 20]);
+                }
+                return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+            });
+            assertEquals("HTTP/1.1 400", answer);
+        }
     }
 
     @Test

@@ -60,19 +60,21 @@ public final class FailureHandler implements Handler<RoutingContext> {
 
     /**
      * Reads the rest of the body before it answers, because a client that is still sending would see a broken
-     * connection instead of the problem. If the body is too long for that, the connection is closed.
+     * connection instead of the problem. A long body gets the answer at once, so that the client can stop. It is read
+     * all the same, because some clients look for an answer only when they have sent everything.
      */
     private static void sendAfterBody(RoutingContext ctx, Problem problem) {
         HttpServerRequest request = ctx.request();
-        if (!drainable(request.getHeader(HttpHeaders.CONTENT_LENGTH))) {
-            ctx.response().putHeader(HttpHeaders.CONNECTION, "close");
-            send(ctx, problem);
-            return;
-        }
         request.exceptionHandler(gone -> LOG.log(Level.FINE, "event=client-gone", gone));
         request.handler(rest -> {});
-        // A pipe that fails later removes the handlers, but not this future.
-        request.endHandler(null).end().onSuccess(_ -> send(ctx, problem));
+        request.endHandler(null);
+        if (drainable(request.getHeader(HttpHeaders.CONTENT_LENGTH))) {
+            // A pipe that fails later removes the handlers, but not this future.
+            request.end().onSuccess(_ -> send(ctx, problem));
+        } else {
+            ctx.response().putHeader(HttpHeaders.CONNECTION, "close");
+            send(ctx, problem);
+        }
         request.resume();
     }
 
