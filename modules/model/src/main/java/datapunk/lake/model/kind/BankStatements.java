@@ -4,8 +4,10 @@ import datapunk.lake.model.kind.PaymentRows.Row;
 import datapunk.lake.model.kind.PaymentRows.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Recognises a bank or card statement in any text, so that it belongs to {@link KindGroup#MONEY} wherever it lies.
@@ -42,6 +44,7 @@ public final class BankStatements {
             FLAGS);
     private static final Pattern INVOICE_MARKUP = Pattern.compile("<(?:\\w{1,10}:)?(?:CrossIndustry)?Invoice[\\s>]");
     private static final Pattern VERSION = Pattern.compile("(?:version|release|patch)\\D{1,8}\\d{1,3}\\.\\d\\d", FLAGS);
+    private static final Pattern VERSION_NUMBER = Pattern.compile("(\\d\\d?)\\.(\\d\\d)(?: -)?");
     private static final Pattern WORD = Pattern.compile("\\p{L}{3}");
     private static final Pattern TIME_OF_DAY = Pattern.compile("([01]?\\d|2[0-4])\\.[0-5][05]");
     private static final Pattern CENTS = Pattern.compile("\\d[.,]\\d\\d(?!\\d)");
@@ -166,7 +169,21 @@ public final class BankStatements {
                 && WORD.matcher(text).find()
                 && !OrdinaryTables.hasOneAt(lines, table.first(), end)
                 && !VERSION.matcher(text).find()
+                && !areNumbered(rows)
                 && !rows.stream().map(Row::amount).allMatch(TIME_OF_DAY.asMatchPredicate());
+    }
+
+    /** Whether most amounts go up or down in steps of 0.01, as the versions in a list of changes do. */
+    private static boolean areNumbered(List<Row> rows) {
+        int[] numbers = rows.stream()
+                .map(row -> VERSION_NUMBER.matcher(row.amount()))
+                .filter(Matcher::matches)
+                .mapToInt(number -> Integer.parseInt(number.group(1) + number.group(2)))
+                .toArray();
+        long steps = IntStream.range(1, numbers.length)
+                .filter(at -> Math.abs(numbers[at] - numbers[at - 1]) == 1)
+                .count();
+        return 2 * steps > rows.size();
     }
 
     private String join(int from, int to) {

@@ -13,6 +13,9 @@ final class PaymentFields {
               | < (?<element>[\\w:.-]{1,60}+) (?= (?:\\s[^<>]{0,200}+)?+ > \\s{0,40}+ (?<content>[^<]{0,30}+) ) )
             (?= (?<value>[^"'<>{}\\[\\n]{0,30}+) )""", Pattern.COMMENTS);
 
+    /** The most fields that one payment has. */
+    private static final int FIELDS_PER_ROW = 100;
+
     private static final Pattern NUMBER = Pattern.compile("[-+−€$£]{0,2}\\d");
     private static final Pattern LIKE_MONEY = Pattern.compile("[-+−€$£]|[\\d.,]{1,15}?[.,]\\d\\d(?!\\d)");
     private static final Pattern CURRENCY = Pattern.compile("(?i)currency|w(?:ä|ae)hrung|^ccy");
@@ -28,6 +31,7 @@ final class PaymentFields {
      */
     record Fields(int from, int firstRow, int to) {}
 
+    private int count;
     private int dates;
     private int amounts;
     private int currencies;
@@ -58,6 +62,7 @@ final class PaymentFields {
     }
 
     private void add(Matcher field) {
+        count++;
         boolean isElement = field.start("element") >= 0;
         String name = field.group(isElement ? "element" : field.start("member") >= 0 ? "member" : "attribute");
         String value = field.group(isElement ? "content" : "value");
@@ -75,9 +80,12 @@ final class PaymentFields {
         }
     }
 
-    /** An amount may also be one of water, so something else must speak of money. */
+    /**
+     * An amount may also be one of water, so something else must speak of money. Without named amounts, the
+     * currencies stand for the rows, unless they are too few among the fields.
+     */
     private boolean arePayments() {
-        int rows = Math.min(dates, Math.max(amounts, currencies));
+        int rows = Math.min(dates, Math.max(amounts, FIELDS_PER_ROW * currencies >= count ? currencies : 0));
         return (hasParty && amounts > 0) ? rows > 0 : rows > 1 && (hasCentsOrSign || currencies > 0);
     }
 }

@@ -25,7 +25,8 @@ final class PaymentRows {
     private static final String MONTH =
             "(?:jan|feb|fév|m[aä]r|mrz|a[pv]r|ma[yi]|ju[nl]|jui|aug|aoû|sep|o[ck]t|nov|d[eé][cz])\\p{L}{0,6}+\\.?+";
     private static final String WRITTEN_DATE = """
-            (?: (?:19|20)\\d\\d[-/.]\\d\\d?[-/.]\\d\\d? | \\d\\d?[-/.]\\d\\d?[-/.]\\d\\d(?:\\d\\d)? | \\d\\d?/\\d\\d | \\d\\d\\.\\d\\d\\.
+            (?: (?:19|20)\\d\\d[-/.]\\d\\d?[-/.]\\d\\d? | \\d\\d?[-/.](?:0?[1-9]|[1-3]\\d)[-/.]\\d\\d(?:\\d\\d)?
+              | \\d\\d?/\\d\\d | \\d\\d\\.\\d\\d\\.
               | \\d\\d?\\.?[\\x20-]?MONTH(?:[\\x20-]\\d{4})? | MONTH\\x20\\d\\d?(?:,\\x20\\d{4})? )""".replace("MONTH", MONTH);
     private static final String DATE_END = "(?!\\d|[.,]\\d\\d\\s*+$)";
     private static final Pattern DATE = Pattern.compile(WRITTEN_DATE + DATE_END, FLAGS);
@@ -34,10 +35,10 @@ final class PaymentRows {
     private static final Pattern ANY_DATE =
             Pattern.compile("(?:" + WRITTEN_DATE + "| 20\\d\\d[01]\\d[0-3]\\d | [34]\\d{4} )(?!\\d)", FLAGS);
 
-    /** A number with cents that has a sign, or that ends its cell. */
+    /** A number with cents that has a sign, or that ends its cell. The version in {@code (maker-2.59)} is none. */
     private static final Pattern AMOUNT = Pattern.compile("""
             (?<![\\d\\p{L}]) [-+−] [€$£]? \\d[\\d.,']{0,14}? [.,]\\d\\d (?![\\d%]|[./]\\d)
-            | [€$£]? (?: (?<![\\d.,]) \\d{1,3}(?:[.']?\\d{3}){0,3},\\d\\d(?!,) | (?<![\\d.:\\p{L}]) \\d{1,9}\\.\\d\\d )
+            | [€$£]? (?: (?<![\\d.,]) \\d{1,3}(?:[.']?\\d{3}){0,3},\\d\\d(?!,) | (?<![\\d.:\\p{L}]) (?!(?<=\\p{Ll}-)[\\d.]{4,5}\\)) \\d{1,9}\\.\\d\\d )
               (?: [\\x20\\u00a0]? (?:[-+)€$£SH]|EUR|USD|GBP|CHF|[CD][Rr]|kr) ){0,2}
               (?= [";|\\t] | ,(?!\\x20) | \\x20\\x20 | \\x20?\\r?$ | \\x20[-+(|€$£\\d] )""", Pattern.COMMENTS);
 

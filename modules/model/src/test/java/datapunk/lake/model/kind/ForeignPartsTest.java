@@ -38,6 +38,9 @@ class ForeignPartsTest {
                 "<all><tx><day>2024-03-01</day><amount ccy=\"EUR\">2.50</amount><to>Kiosk</to></tx>"
                         + "<tx><day>2024-03-02</day><amount ccy=\"EUR\">1.20</amount></tx></all>",
                 "<all><tx on=\"01.03.2024\" betrag=\"2,50\" an=\"Kiosk\"/><tx on=\"02.03.2024\" betrag=\"1,20\"/></all>",
+                "[{\"day\":\"2024-03-01\",\"to\":\"Kiosk\",\"value\":2.50,\"currency\":\"EUR\"},"
+                        + "{\"day\":\"2024-03-02\",\"value\":12,\"currency\":\"EUR\"}]",
+                "01.03.2024  Kiosk  -0,11\n02.03.2024  Kiosk  -0,12\n03.03.2024  Kiosk  -0,13",
                 "<OFX><STMTTRN><TRNAMT>-2.50<NAME>Kiosk</STMTTRN>")) {
             assertTrue(BankStatements.occurIn(text), text);
             assertFalse(BankStatements.remove(text).toLowerCase(Locale.ROOT).contains("kiosk"), text);
@@ -53,6 +56,12 @@ class ForeignPartsTest {
                 "Invoice 17\nDate Item Amount\n2024-03-01 Lesson 40.00\n2024-03-08 Lesson 40.00",
                 "1 March\nWe paid 12.50 for the ferry.\n2 March\nThe museum was 8.00 each.\n3 March\nRain.",
                 "Feb 1, 2023 Version 12.55\nFeb 9, 2023 Version 12.56\nFeb 23, 2023 Version 12.57",
+                "0.12\tMay 23, 2021\nFaster\n0.11\tMay 9, 2021\nSmaller\n0.10\tMay 1, 2021\nFirst",
+                "9.0.0257  Build on Linux 18.04\n9.0.0265  Test on Linux 18.04\n9.0.0270  Move to Linux 20.04",
+                "2010-12-13  Ida\nRebuilt (maker-2.59)\n2010-12-12  Ida\nRebuilt (maker-2.59)\n2010-12-10  Ida\nAgain (maker-2.59)",
+                "{\"day\":\"2024-03-01\"}\n".repeat(9)
+                        + "{\"name\":\"Ida\"}\n".repeat(200)
+                        + "{\"currency\":\"EUR\"}\n".repeat(2),
                 "date,Sleep Balance Score\n2024-03-01,81\n2024-03-02,77",
                 "Date,Plant,Height\n2024-03-01,Tomato,10.00\n2024-03-02,Tomato,12.25\n2024-03-04,Tomato,14.71",
                 "Datum;Gewicht;Notiz\n01.03.2024;71,00;Welpe\n02.03.2024;71,35;Welpe\n04.03.2024;71,70;Welpe",
