@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ public final class PasswordTables {
     public static final String MASK = "•••";
 
     private static final int MAX_NAME_LENGTH = 30;
+    private static final int NEAR_CELLS = 4;
     private static final String WORDS =
             "(pass(words?|wort|w.{1,2}rter|phrase|code|wd)|kennw(ort|.{1,2}rter)|pwd?|mots? de passe|contrase.{1,2}as?|wachtwoord)";
     private static final Pattern WORD = Pattern.compile("(?i)(?<![a-z\\d])" + WORDS + "(?![a-z])");
@@ -62,6 +64,29 @@ public final class PasswordTables {
             at = last + 1;
         }
         return String.join("\n", kept);
+    }
+
+    /**
+     * Finds where such a table begins in a text that does not show its borders: one with a line for each cell, or with
+     * bars between the cells that are not empty. Where it ends is unknown.
+     */
+    public static OptionalInt findOpenTable(String text) {
+        List<String> lines = mentionsPasswords(text) ? List.of(text.split("\n", -1)) : List.of();
+        int start = 0;
+        for (int at = 0; at + 1 < lines.size(); start += lines.get(at++).length() + 1) {
+            List<String> cells = split(lines.get(at), BAR);
+            if (cells.stream().anyMatch(PasswordTables::isName) || hasUsualColumns(cells) || isAmongNames(lines, at)) {
+                return OptionalInt.of(start);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private static boolean isAmongNames(List<String> lines, int at) {
+        return mayBeName(lines.get(at))
+                && !isTopic(lines.get(at))
+                && lines.subList(Math.max(0, at - NEAR_CELLS), Math.min(lines.size(), at + NEAR_CELLS + 1)).stream()
+                        .anyMatch(COMPANION.asMatchPredicate());
     }
 
     /** If a line is a header, returns what the rows below it contain. */

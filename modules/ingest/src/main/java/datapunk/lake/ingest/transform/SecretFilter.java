@@ -13,8 +13,11 @@ import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.hash.Sha256;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Takes secrets out of everything that reaches the lake; whoever needs one finds it by the position in the own file. Keys
@@ -23,7 +26,10 @@ import java.util.Optional;
  */
 public final class SecretFilter {
     /** Raised when the rules change, so that the lake masks what it has stored and reads the files again. */
-    private static final int VERSION = 6;
+    private static final int VERSION = 7;
+
+    /** Earlier readers of these notes kept tables of passwords, in a text that does not show where they end. */
+    private static final Set<String> FEEDS_WITH_TABLES = Set.of("evernote", "apple.notes");
 
     private final boolean enabled;
     private long masked;
@@ -111,10 +117,22 @@ public final class SecretFilter {
                         r.feed(), r.kind(), r.span(), r.shape(), r.key(), texts, attributes, r.parent(), r.position());
     }
 
-    /** A stored item without its secrets, unless it has none. */
+    /**
+     * A stored item without its secrets, unless it has none. The original may be gone, so the text from a table of
+     * passwords with an unknown end is not dropped. It becomes an attribute, which no API key reads.
+     */
     public static Optional<Item> maskStored(Item item) {
         Texts texts = new SecretFilter(true).without(item.kind(), item.texts());
         String attributes = SecretMask.json(item.attributes());
+        OptionalInt table = FEEDS_WITH_TABLES.contains(item.feed().name())
+                ? PasswordTables.findOpenTable(texts.body())
+                : OptionalInt.empty();
+        if (table.isPresent()) {
+            attributes = new JsonObject(attributes)
+                    .put("withheldText", texts.body().substring(table.getAsInt()))
+                    .encode();
+            texts = texts.withBody(texts.body().substring(0, table.getAsInt()) + PasswordTables.MASK);
+        }
         if (texts.equals(item.texts()) && attributes.equals(item.attributes())) {
             return Optional.empty();
         }

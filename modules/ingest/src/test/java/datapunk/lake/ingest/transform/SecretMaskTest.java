@@ -4,9 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Span;
+import datapunk.lake.model.Texts;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class SecretMaskTest {
@@ -214,6 +220,41 @@ class SecretMaskTest {
         }
         assertLeft("Please have your account number ready when\nyou call 0301234567");
         assertLeft("Account,Followers since,Total\nida,2024-03-01,1234567");
+    }
+
+    private static Item storeNote(String feed, String text, String attributes) {
+        var id = new UUID(0, 1);
+        return new Item(
+                id,
+                id,
+                Feed.measured(feed),
+                ObservationKind.NOTE,
+                Span.TIMELESS,
+                Optional.empty(),
+                Texts.of("Ours", text),
+                attributes,
+                Optional.empty(),
+                0);
+    }
+
+    @Test
+    void aStoredNoteEndsAtAPasswordTableWithoutBordersAndKeepsTheRestAside() {
+        for (List<String> note : List.of(
+                List.of("evernote", "Site\nUsername\n", "Password\nShop\nida\nsunshine\nBank\nopen the door\nBuy milk"),
+                List.of("evernote", "Site\n", "PW\nShop\nsunshine"),
+                List.of("apple.notes", "Ours\n", "Bank | Password\nPostbank | sunshine\nBuy milk"),
+                List.of("apple.notes", "", "Password | Where | Since\nsunshine | Shop"))) {
+            Item masked = SecretFilter.maskStored(storeNote(note.get(0), note.get(1) + note.get(2), "{\"a\": 1.50}"))
+                    .orElseThrow();
+
+            assertEquals(note.get(1) + "•••", masked.texts().body());
+            assertEquals(note.get(2), new JsonObject(masked.attributes()).getString("withheldText"));
+            assertEquals(1.5, new JsonObject(masked.attributes()).getDouble("a"));
+            assertEquals(Optional.empty(), SecretFilter.maskStored(masked));
+        }
+        for (String text : List.of("Bank\nChange password\nBuy milk", "Present\nPW\nIda", "To do\nPassword")) {
+            assertEquals(Optional.empty(), SecretFilter.maskStored(storeNote("evernote", text, "{}")));
+        }
     }
 
     @Test
