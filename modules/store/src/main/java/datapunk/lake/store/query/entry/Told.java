@@ -91,7 +91,7 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
             // A booking day is that date for every viewer, wherever the user was.
             return convertedFrom(whereabouts.viewer());
         }
-        return convertedFrom(details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start())));
+        return convertedFrom(whereabouts.zoneOf(entry.start(), details));
     }
 
     /** The same with a wall-clock time read in this zone. */

@@ -24,6 +24,7 @@ final class Whereabouts {
     private final RowSource source;
     private final Period period;
     private final ZoneId viewer;
+    private final boolean usesPositions;
     private @Nullable DayZones stays;
     private @Nullable DayZones fixes;
 
@@ -33,6 +34,11 @@ final class Whereabouts {
     }
 
     Whereabouts(RowSource source, Period period, ZoneId viewer) {
+        this(source, period, viewer, true);
+    }
+
+    private Whereabouts(RowSource source, Period period, ZoneId viewer, boolean usesPositions) {
+        this.usesPositions = usesPositions;
         this.source = source;
         this.period = new Period(period.from() - CONTEXT, period.to() + CONTEXT);
         this.viewer = viewer;
@@ -40,7 +46,7 @@ final class Whereabouts {
 
     /** Knows nothing, for a caller who must not learn where the user was. */
     static Whereabouts createUnknown(ZoneId viewer) {
-        return new Whereabouts((_, _) -> List.of(), new Period(0, 0), viewer);
+        return new Whereabouts((_, _) -> List.of(), new Period(0, 0), viewer, false);
     }
 
     /** Loads the stays around each of some instants with one statement. */
@@ -72,6 +78,11 @@ final class Whereabouts {
     /** The instant of a wall-clock time that has no position. */
     long instant(long wallClock) {
         return WallClock.toInstant(wallClock, zoneOf(wallClock));
+    }
+
+    /** The zone of a record's wall-clock time. Its own position comes first, unless that must not show in the time. */
+    ZoneId zoneOf(long wallClock, Details record) {
+        return usesPositions ? record.zoneOfPoint().orElseGet(() -> zoneOf(wallClock)) : viewer;
     }
 
     /** The zone of a wall-clock time that has no position. */

@@ -72,7 +72,8 @@ final class OtherDays {
 
     /** The same, with the days that have only other entries, health data, documents or a note, as far as readable. */
     NavigableMap<Integer, List<Sighting>> findAll(Set<KindGroup> readable) {
-        inGapsOfKinds("other_entries", ENTRIES, readable).forEach(row -> add(readDay(row)));
+        boolean skipsChatFiles = !readable.contains(KindGroup.CHATS);
+        inGapsOfKinds("other_entries", ENTRIES, readable, skipsChatFiles).forEach(row -> add(readDay(row)));
         for (Row run : inGapsOfKinds("other_measurements", LifePart.HEALTH, readable)) {
             IntStream.rangeClosed(dayOf(run.getLong(0)), dayOf(run.getLong(1))).forEach(this::add);
         }
@@ -88,12 +89,18 @@ final class OtherDays {
         return days;
     }
 
-    private Iterable<Row> inGapsOfKinds(String query, Collection<ObservationKind> kinds, Set<KindGroup> readable) {
+    private Iterable<Row> inGapsOfKinds(
+            String query, Collection<ObservationKind> kinds, Set<KindGroup> readable, Object... more) {
         String[] codes = kinds.stream()
                 .filter(kind -> readable.contains(KindGroup.of(kind)))
                 .map(ObservationKind::code)
                 .toArray(String[]::new);
-        return codes.length == 0 ? List.of() : inGaps(query, codes);
+        return codes.length == 0
+                ? List.of()
+                : inGaps(
+                        query,
+                        Stream.concat(Stream.of((Object) codes), Stream.of(more))
+                                .toArray());
     }
 
     /**
@@ -138,8 +145,8 @@ final class OtherDays {
         return (int) LocalDate.ofInstant(Instant.ofEpochMilli(time), viewer).toEpochDay();
     }
 
-    /** Runs a query on the periods between the covered days, with a day to spare for time zones, and on any kinds. */
-    private Iterable<Row> inGaps(String query, String... kinds) {
+    /** Runs a query on the periods between the covered days, with a day to spare for time zones, and on any other values. */
+    private Iterable<Row> inGaps(String query, Object... values) {
         List<Period> gaps = new ArrayList<>();
         int from = FIRST_DAY;
         List<Integer> ends = new ArrayList<>(covered.subSet(FIRST_DAY, lastDay + 1));
@@ -154,6 +161,9 @@ final class OtherDays {
         }
         Long[] starts = gaps.stream().map(Period::from).toArray(Long[]::new);
         Long[] limits = gaps.stream().map(Period::to).toArray(Long[]::new);
-        return kinds.length == 0 ? snapshot.rows(query, starts, limits) : snapshot.rows(query, starts, limits, kinds);
+        return snapshot.rows(
+                query,
+                Stream.concat(Stream.<Object>of(starts, limits), Stream.of(values))
+                        .toArray());
     }
 }
