@@ -1,6 +1,7 @@
 package datapunk.lake.model;
 
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the addresses of places in a text. Readers and the deletion of locations must agree on what they are. */
 public final class MapLinks {
@@ -18,7 +19,21 @@ public final class MapLinks {
     private static final String DECIMAL = "\\d(?:\\.|%(?:25){0,3}2[Ee])\\d\\d";
     private static final Pattern COORDINATES = Pattern.compile(DECIMAL + ".{1,60}?" + DECIMAL);
 
+    private static final Pattern PIN_FILE = Pattern.compile("(?i)\\.loc\\.vcf");
+
     private MapLinks() {}
+
+    /** Whether a text has the name of a card in which an iPhone shares a location, such as {@code Café Nord.loc.vcf}. */
+    public static boolean namesPinFile(String text) {
+        return PIN_FILE.matcher(text).find();
+    }
+
+    /** Returns a text without the lines that have the name of such a card. */
+    public static String removePinFiles(String text) {
+        return namesPinFile(text)
+                ? text.lines().filter(line -> !namesPinFile(line)).collect(Collectors.joining("\n"))
+                : text;
+    }
 
     /** Whether two numbers in an address may be coordinates. */
     public static boolean mentionsMap(String address) {

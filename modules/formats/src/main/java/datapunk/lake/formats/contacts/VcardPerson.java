@@ -29,6 +29,12 @@ final class VcardPerson {
 
     private final RepeatedKeys keys = new RepeatedKeys();
     private final RepeatedKeys uids = new RepeatedKeys();
+    private final boolean isLocation;
+
+    /** The cards of a file that only shares a location are marked as such. */
+    VcardPerson(boolean isLocation) {
+        this.isLocation = isLocation;
+    }
 
     /** The contact of the file's next card. */
     ItemRecord item(Component card) {
@@ -66,6 +72,9 @@ final class VcardPerson {
         card.addTo(attributes, ELSEWHERE, labels);
         if (!birthday.isEmpty()) {
             attributes.put("birthday", birthday);
+        }
+        if (isLocation) {
+            attributes.putJson("isLocation", "true");
         }
         String uid = card.text("UID");
         if (!uid.isEmpty()

@@ -12,6 +12,7 @@ import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.PropertyReader;
+import datapunk.lake.model.MapLinks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -71,12 +72,12 @@ public final class VcardReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        read(content, new VcardPerson(), sink);
+        read(content, new VcardPerson(MapLinks.namesPinFile(content.name())), sink);
     }
 
     /** Returns a reader of cards that come from one file in several streams. */
     public static IOConsumer<InputStream> openSeries(Sink sink) {
-        var people = new VcardPerson();
+        var people = new VcardPerson(false);
         return cards -> read(Content.of(cards), people, sink);
     }
 

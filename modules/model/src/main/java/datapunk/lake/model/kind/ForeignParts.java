@@ -72,7 +72,7 @@ public final class ForeignParts {
         if (kind != ObservationKind.CHAT && kind != ObservationKind.POST) {
             return texts;
         }
-        Texts left = MapLinks.remove(texts, isLocation);
+        Texts left = MapLinks.remove(texts.withBody(MapLinks.removePinFiles(texts.body())), isLocation);
         return left.body().chars().anyMatch(Character::isDigit)
                 ? left.withBody(COORDINATES.matcher(left.body()).replaceAll(""))
                 : left;

@@ -72,7 +72,7 @@ public final class Documents {
     public static final Term ABRIDGED = new Term("edition", "abridged");
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "17 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "18 " + String.join(",", Kinds.CODES);
 
     static final String DAY = "day";
 

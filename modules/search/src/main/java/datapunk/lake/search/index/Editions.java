@@ -70,6 +70,7 @@ public final class Editions {
     private static boolean has(FeedItem item, int part) {
         FeedItem without = omit(item, part);
         return !without.texts().equals(item.texts())
+                || !without.labels().equals(item.labels())
                 || without.files().size() < item.files().size();
     }
 
@@ -78,11 +79,13 @@ public final class Editions {
                 && (item.mayBeStatement() || BankStatements.occurIn(item.texts().body()) || has(item, MONEY));
     }
 
-    /** An iPhone shares a location as a contact with a map link, and without an email address. */
+    /** An iPhone shares a location as a contact with a map link and no email address. Its file may have been renamed. */
     private static boolean isMapPin(FeedItem item) {
         return item.kind() == ObservationKind.CONTACT
-                && item.texts().links().stream().anyMatch(MapLinks::isPlace)
-                && item.texts().people().stream().noneMatch(name -> name.contains("@"));
+                && (item.isLocation()
+                        || (item.texts().links().stream().anyMatch(MapLinks::isPlace)
+                                && item.texts().people().stream()
+                                        .noneMatch(name -> name.contains("@") && !name.contains(" "))));
     }
 
     /** Returns a record without some parts. Its version differs by their mask. */
@@ -108,8 +111,10 @@ public final class Editions {
                 texts,
                 item.files().stream()
                         .filter(file -> (parts & MONEY) == 0 || !BankStatements.occurIn(file.text()))
+                        .filter(file -> (parts & PLACES) == 0 || !MapLinks.namesPinFile(file.name()))
                         .toList(),
-                item.labels(),
+                // Names may have commas, so those of all attachments go.
+                (parts & PLACES) == 0 ? item.labels() : MapLinks.removePinFiles(item.labels()),
                 item.tags(),
                 item.cell(),
                 item.userCell(),

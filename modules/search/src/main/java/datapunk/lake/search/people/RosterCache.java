@@ -35,7 +35,7 @@ public final class RosterCache {
                     .toList();
             roster = new PeopleRoster(
                     records,
-                    new LinkedContacts(contacts.index().retain(records::hasCard), links),
+                    new LinkedContacts(contacts.index().retain(records.selectCards()), links),
                     records.hasContacts() ? contacts.ownBirthday() : Optional.empty());
             byRights.put(records.identifyRights(), new SoftReference<>(roster));
         }

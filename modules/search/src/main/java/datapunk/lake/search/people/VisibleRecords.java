@@ -4,6 +4,7 @@ import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.IndexSnapshot;
 import java.io.IOException;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apache.lucene.search.Query;
 
 /** The records that one caller may read. Everything about people is derived from them alone. */
@@ -26,8 +27,8 @@ public interface VisibleRecords {
     /** Whether the caller may read the address book. */
     boolean hasContacts();
 
-    /** Whether the caller may read a card of the address book, which could have come with a chat. */
-    boolean hasCard(UUID card);
+    /** Tells which cards of the address book the caller may read. One could have come with a chat, or be a location. */
+    Predicate<UUID> selectCards() throws IOException;
 
     /** Visits the readable documents that match. */
     void forEach(Query query, Visitor visitor) throws IOException;

@@ -12,10 +12,14 @@ import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.people.VisibleRecords;
 import java.io.IOException;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 
 /** Applies the rights of a search to the records that are counted or listed outside a search. */
@@ -96,8 +100,30 @@ public final class CallerRecords implements VisibleRecords {
     }
 
     @Override
-    public boolean hasCard(UUID card) {
-        return hasContacts() && (readable.hasChats() || !readable.files().contains(card));
+    public Predicate<UUID> selectCards() throws IOException {
+        if (!hasContacts()) {
+            return _ -> false;
+        }
+        Set<UUID> locations = readable.withheldParts() == 0 ? Set.of() : findWithheldCards();
+        return card -> !locations.contains(card)
+                && (readable.hasChats() || !readable.files().contains(card));
+    }
+
+    /** A card has only one edition. */
+    private Set<UUID> findWithheldCards() throws IOException {
+        Set<UUID> cards = new HashSet<>();
+        for (LeafReaderContext leaf : snapshot().reader().leaves()) {
+            var columns = new Columns(leaf.reader());
+            Bits live = leaf.reader().getLiveDocs();
+            for (int doc = 0; doc < leaf.reader().maxDoc(); doc++) {
+                if ((live == null || live.get(doc))
+                        && (1L << columns.at(doc).kind()) == CONTACT
+                        && !columns.isEditionWithout(readable.withheldParts())) {
+                    cards.add(columns.key().id());
+                }
+            }
+        }
+        return cards;
     }
 
     @Override

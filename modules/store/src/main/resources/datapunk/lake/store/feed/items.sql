@@ -45,6 +45,7 @@ select i.n::int, i.stream, i.day, i.start, i.id,
                  where value is not null and lower(key) in (
                      'service', 'direction', 'system', 'sender', 'senderaddress', 'addresses', 'from', 'in-reply-to',
                      'list-post', 'list-unsubscribe', 'mailing-list', 'x-beenthere', 'precedence', 'call', 'islocation'))
+            when %2$s and s.kind = 'contact' and i.attributes ? 'isLocation' then array['islocation:true']
             when %2$s and s.kind = 'media' and i.attributes ? 'picture' then array['picture:' || (i.attributes ->> 'picture')]
             when %2$s and s.kind = 'watch' then
            array[concat('medium:', coalesce(i.attributes ->> 'medium', i.attributes ->> 'header')),

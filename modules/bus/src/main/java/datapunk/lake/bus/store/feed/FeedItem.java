@@ -48,7 +48,7 @@ public record FeedItem(
         return tags.envelope().containsKey("statement");
     }
 
-    /** Whether it is a message that only shares a location. This is known only if its texts were requested. */
+    /** Whether it is a message or card that only shares a location. This is known only if its texts were requested. */
     public boolean isLocation() {
         return tags.envelope().containsKey("islocation");
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.model.MapLinks;
 import datapunk.lake.model.kind.ForeignParts;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -20,10 +21,11 @@ record ReadableExcerpts(LakeSnapshot snapshot, List<KindGroup> withheld) {
                         .toList();
     }
 
-    /** A statement has digits, and a shared location has a link or a position. */
+    /** A statement has digits, and a shared location has a link, a position or a card. */
     private static boolean mayHaveParts(Told told) {
         return ForeignParts.occurIn(told.entry().kind())
                 && (!told.details().point().isEmpty()
+                        || MapLinks.namesPinFile(told.details().text())
                         || told.details().text().chars().anyMatch(c -> c == '/' || Character.isDigit(c)));
     }
 
