@@ -20,6 +20,7 @@
     {kinds.without.length ? w.add.kindsWithout(kindNames(kinds.without)) : w.add.kindsAll}
     <button class="link" aria-expanded={kinds.choosing} onclick={() => choose(!kinds.choosing)} data-testid="choose-kinds">{kinds.choosing ? w.add.kindsDone : w.add.kindsChoose}</button>
   </p>
+  {#if kinds.without.includes('money')}<p class="dim">{w.add.importsStatementFiles}</p>{/if}
   {#if kinds.choosing}
     <ul class="card">
       {#each kinds.all as { name } (name)}

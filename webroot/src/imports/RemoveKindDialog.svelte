@@ -55,6 +55,13 @@
     {:else}
       <p>{w.add.removesNothing}</p>
     {/if}
+    {#if preview && name === 'money'}
+      {const kept = $derived(preview.keptStatements)}
+      <p>{w.add.keepsInnerStatements}</p>
+      {#if kept.count}
+        <p class="paths" data-testid="kept-statements">{w.add.keepsStatements(kept.count)} <b>{kept.files.map((file) => file.path).join(', ')}{kept.count > kept.files.length ? ', …' : ''}</b></p>
+      {/if}
+    {/if}
     {#if preview?.quarantined}<p>{w.add.clearsQuarantine(preview.quarantined)}</p>{/if}
   </div>
   {#if name === 'chats'}<label><input type="checkbox" bind:checked={attachments} data-testid="with-attachments" />{w.items.chatFiles}</label>{/if}
@@ -64,6 +71,10 @@
   .preview {
     display: grid;
     gap: var(--s12);
+  }
+
+  .paths {
+    overflow-wrap: anywhere;
   }
 
   li {

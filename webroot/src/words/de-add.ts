@@ -333,6 +333,9 @@ export const add: typeof import('./en-add').add = {
   removesNothing: 'Es werden keine Datensätze entfernt. Was auch ein anderer Import enthält, bleibt erhalten.',
   countingKind: 'Datensätze werden gezählt…',
   placeFiles: 'Diese Dateien von Standortquellen werden vollständig entfernt:',
+  keepsInnerStatements: 'Kontoauszüge in E-Mails, Notizen und Chats bleiben erhalten.',
+  keepsStatements: (n) => `Auch ${plural(n, 'Dokument, das ein Kontoauszug sein könnte, bleibt', 'Dokumente, die Kontoauszüge sein könnten, bleiben')} erhalten. Zum Löschen öffnest du ein Dokument unter Dokumente und wählst Löschen:`,
+  importsStatementFiles: 'Kontoauszüge als PDF, Scan oder E-Mail-Anhang bleiben als Dateien ohne ihren Text erhalten. Du kannst sie unter Dokumente löschen.',
   clearsQuarantine: (n) => `Das löscht auch ${plural(n, 'nicht vollständig lesbare Nachricht', 'nicht vollständig lesbare Nachrichten')} deiner Geräte. Darin können weitere Daten stehen.`,
   removedKind: (name, n) => `${name}: ${records(n)} entfernt.`,
 

@@ -338,6 +338,9 @@ export const add = {
   countingKind: 'Counting the records…',
   /** Where the names of search results do not fit. */
   placeFiles: 'These files of location sources are removed whole:',
+  keepsInnerStatements: 'Statements in emails, notes and chats stay.',
+  keepsStatements: (n: number) => `${plural(n, 'document')} that may be ${n === 1 ? 'a statement stays' : 'statements stay'} too. To delete one, open it under Documents and choose Delete:`,
+  importsStatementFiles: 'Statements that are PDFs, scans or attached to emails stay as files, without their text. You can delete them under Documents.',
   clearsQuarantine: (n: number) => `This also deletes ${plural(n, 'message')} from your devices that could not be read in full and may contain other data.`,
   removedKind: (name: string, n: number) => `${name}: ${plural(n, 'record')} removed.`,
 

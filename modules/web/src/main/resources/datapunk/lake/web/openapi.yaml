@@ -10128,8 +10128,18 @@ components:
       additionalProperties: {type: integer}
     KindsCounted:
       type: object
-      required: [counts, records, placeFiles, quarantined]
+      required: [counts, records, placeFiles, quarantined, keptStatements]
       properties:
+        keptStatements:
+          type: object
+          description: For `money`, the documents that look like bank statements. They are not removed.
+          required: [count, files]
+          properties:
+            count: {type: integer}
+            files:
+              type: array
+              description: Up to 100 of them.
+              items: {type: object, required: [id, path], properties: {id: {type: string}, path: {type: string}}}
         placeFiles: {type: array, description: The paths of up to 100 files of location sources that go whole., items: {type: string}}
         quarantined: {type: integer, description: Quarantined messages of devices that are cleared.}
         counts: {$ref: '#/components/schemas/Counts'}

@@ -488,7 +488,9 @@ public final class StoreWriteApi {
      * @param records numbers by {@link SelectableKind#code}
      * @param placeFiles the first paths of the documents that go with places
      * @param quarantined the number of quarantined messages that are cleared
+     * @param keptStatements the documents that stay when money goes
      */
-    public record KindsCounted(Map<String, Long> records, List<String> placeFiles, int quarantined)
+    public record KindsCounted(
+            Map<String, Long> records, List<String> placeFiles, int quarantined, KeptStatements keptStatements)
             implements BusMessage {}
 }

@@ -6,6 +6,7 @@ import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Locations;
 import datapunk.lake.app.cli.options.RootFolderCheck;
+import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.client.MapLink;
@@ -160,6 +161,11 @@ public final class ImportCommand implements Callable<Integer> {
             LedgerPrinter.printSummary(out, ledger);
         }
         CopyNotice.of(ledger).ifPresent(out::say);
+        if (without.contains("money")) {
+            out.say("Statements that are PDFs, scans or attached to emails stay as files, without their text."
+                    + " To list those that are documents: "
+                    + CommandName.with("remove money " + ImportIds.abbreviated(ledger.getString("id"))));
+        }
         if (options.json) {
             System.out.println(LedgerPrinter.json(ledger).encode());
         }

@@ -11,6 +11,7 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.kind.KindSelection;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -63,6 +64,9 @@ public final class RemoveCommand implements Callable<Integer> {
                 out.say("You are about to remove all " + kind + " data" + (attachments ? ", with attachments," : "")
                         + " from " + from + ".");
                 describe(preview, out);
+                if (kind.equals("money")) {
+                    describeKeptStatements(preview, out);
+                }
                 return preview;
             });
             JsonObject done = lake.remove(kind, importId, attachments);
@@ -70,6 +74,9 @@ public final class RemoveCommand implements Callable<Integer> {
                 System.out.println(done.encode());
             }
             out.say(TextFormat.number(done.getLong("removed"), "record") + " removed.");
+            if (kind.equals("money")) {
+                describeKeptStatements(lake.countRemoval(kind, importId), out);
+            }
             AttachmentsText.describeRemoved(done).ifPresent(out::say);
             AttachmentsText.describeKept(done, "To remove them, repeat the command without --no-attachments.")
                     .forEach(out::say);
@@ -79,6 +86,25 @@ public final class RemoveCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private static void describeKeptStatements(JsonObject preview, Terminal out) {
+        JsonObject kept = preview.getJsonObject("keptStatements");
+        long count = kept.getLong("count");
+        JsonArray files = kept.getJsonArray("files");
+        out.say("Statements in emails, notes and chats stay.");
+        if (count == 0) {
+            return;
+        }
+        out.say(TextFormat.number(count, "document") + " that may be "
+                + (count == 1 ? "a statement stays" : "statements stay") + " too. To delete one: "
+                + CommandName.with("items delete ID"));
+        files.stream()
+                .map(JsonObject.class::cast)
+                .forEach(file -> out.say("  " + file.getString("id") + "  " + file.getString("path")));
+        if (count > files.size()) {
+            out.say("  and " + TextFormat.number(count - files.size(), "other"));
+        }
     }
 
     private static void describe(JsonObject preview, Terminal out) {

@@ -2,6 +2,7 @@ package datapunk.lake.store.removal.reading;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.KeptStatements;
 import datapunk.lake.bus.store.StoreWriteApi.KindsCounted;
 import datapunk.lake.bus.store.StoreWriteApi.RemoveKinds;
 import datapunk.lake.model.ObservationKind;
@@ -111,7 +112,10 @@ public final class KindRemoval {
                         ? new QuarantineEraser(connection, shard)
                                 .findMessagesOfKinds(asked.kinds())
                                 .size()
-                        : 0);
+                        : 0,
+                asked.kinds().contains(ObservationKind.PAYMENT)
+                        ? StatementFinder.find(connection, shard, asked.id())
+                        : KeptStatements.NONE);
     }
 
     /** Removes music or films, and notes in {@code lost} how many each reading had. */
