@@ -1,60 +1,76 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { type AlertRule, changeRule, checkAlerts } from '../api/alerts'
   import { count } from '../words/format'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import Switch from '../parts/Switch.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
-  import { change } from './alerts.svelte'
+  import { change, overview } from './alerts.svelte'
 
   /** A rule with its switch and threshold. The threshold is saved on Enter, or when the field is left. */
   let { rule }: { rule: AlertRule } = $props()
   const s = w.settings.alerts
   const id = $props.id()
   const words = $derived(s.rules[rule.rule])
-  /** What was typed and is not saved; a reload does not replace it. */
-  let draft = $state<string | undefined>()
+  const draft = new FormDraft(`alert-rule:${untrack(() => rule.rule)}`, () => ({ threshold: String(rule.threshold) }), { read: ({ threshold }) => ({ threshold: String(threshold) }) })
   let invalid = $state(false)
+  let submitted = ''
 
-  const save = (values: Parameters<typeof changeRule>[1]) => change(() => changeRule(rule.rule, values).then(checkAlerts))
+  const send = () => changeRule(rule.rule, { threshold: Number(draft.values.threshold), seen: { threshold: Number(draft.seen.threshold) } }).then(() => overview.load())
 
-  async function saveThreshold(text: string) {
-    const threshold = Number(text)
-    invalid = !/^\d+$/.test(text.trim()) || threshold < rule.min || threshold > rule.max
-    if (invalid || !(await save({ threshold }))) return
-    if (draft === text) draft = undefined
+  async function saveThreshold(): Promise<void> {
+    const text = (submitted = draft.values.threshold)
+    invalid = !/^\d+$/.test(text.trim()) || Number(text) < rule.min || Number(text) > rule.max
+    if (invalid || draft.isSaving) return
+    const isSaved = await draft.save(send)
+    if (draft.conflict) return overview.load()
+    if (submitted !== text) return saveThreshold()
+    if (!isSaved) return
     toasts.info(s.saved(words.name))
+    await change(checkAlerts)
+  }
+
+  function onsubmit(e: SubmitEvent) {
+    e.preventDefault()
+    void saveThreshold()
   }
 
   function reset() {
-    draft = undefined
-    void saveThreshold(String(rule.default))
+    draft.values.threshold = String(rule.default)
+    void saveThreshold()
+  }
+
+  function onreplace() {
+    if (!draft.isSaving && draft.leave()) invalid = false
   }
 </script>
 
-<div class="rule" data-testid="rule-{rule.rule}">
+<form class="rule" {onsubmit} data-testid="rule-{rule.rule}">
   <div>
     <p>{words.name}</p>
     <p class="dim small" id="{id}-when">
       {words.when}
-      {#if rule.threshold !== rule.default}<button class="link" onclick={reset}>{s.reset(count(rule.default))}</button>{/if}
+      {#if rule.threshold !== rule.default}<button type="button" class="link" onclick={reset}>{s.reset(count(rule.default))}</button>{/if}
     </p>
-    <p class="wrong" id="{id}-error" role="alert">{invalid ? s.invalid(draft ?? '', count(rule.min), count(rule.max)) : ''}</p>
+    <p class="wrong" id="{id}-error" role="alert">{invalid ? s.invalid(draft.values.threshold, count(rule.min), count(rule.max)) : ''}</p>
   </div>
   <label>
     <input
       class="input num"
       inputmode="numeric"
-      value={draft ?? rule.threshold}
+      bind:value={draft.values.threshold}
       aria-label={s.threshold(words.name, s.units[rule.unit])}
       aria-describedby="{id}-when {id}-error"
       aria-invalid={invalid}
-      oninput={(e) => (draft = e.currentTarget.value)}
-      onchange={(e) => saveThreshold(e.currentTarget.value)}
+      onchange={() => draft.conflict ?? saveThreshold()}
     />
-    <span class="dim">{(Number(draft ?? rule.threshold) === 1 ? s.singularUnits : s.units)[rule.unit]}</span>
+    <span class="dim">{(Number(draft.values.threshold) === 1 ? s.singularUnits : s.units)[rule.unit]}</span>
   </label>
-  <Switch name={words.name} hideName on={rule.enabled} onswitch={(enabled) => save({ enabled })} />
-</div>
+  <Switch name={words.name} hideName on={rule.enabled} onswitch={(enabled) => change(() => changeRule(rule.rule, { enabled }).then(checkAlerts))} />
+  <div class="status"><SaveStatus {draft} {onreplace} /></div>
+</form>
 
 <style>
   .rule {
@@ -64,6 +80,14 @@
     align-items: center;
     gap: var(--s4) var(--s16);
     padding: var(--s8) 0;
+  }
+
+  .status {
+    grid-column: 1 / -1;
+  }
+
+  .status:not(:has(*)) {
+    display: none;
   }
 
   label {

@@ -20,6 +20,6 @@ export const muteAlert = (id: string, minutes?: number) => send(`${PATH}/${id}/m
 
 export const unmuteAlert = (id: string) => send(`${PATH}/${id}/mute`, { method: 'DELETE' })
 
-export const changeRule = (rule: RuleName, change: { enabled?: boolean; threshold?: number }) => patchJson<AlertRule>(`${PATH}/rules/${rule}`, change)
+export const changeRule = (rule: RuleName, change: { enabled?: boolean; threshold?: number; seen?: { threshold: number } }) => patchJson<AlertRule>(`${PATH}/rules/${rule}`, change)
 
 export const testReceiver = async (name: string) => ((await (await send(`${PATH}/receivers/${name}/test`, { method: 'POST' })).json()) as ResponseOf<'/api/alerts/receivers/{name}/test', 'post'>).last

@@ -4,7 +4,7 @@ import { getJson, patchJson, postJson, putJson } from './http'
 export type BackupStatus = Schemas['BackupStatus']
 export type Concern = BackupStatus['concerns'][number]
 export type Disk = Schemas['BackupDisk']
-export type Bucket = Omit<Schemas['BackupBucket'], 'current'>
+export type Bucket = Omit<Schemas['BackupBucket'], 'current' | 'seen'>
 export type Folder = Schemas['BackupFolders']['folders'][number]
 export type Job = NonNullable<BackupStatus['running']>['job']
 
@@ -16,12 +16,12 @@ export const backupStatus = (): Promise<BackupStatus> => getJson(PATH)
 
 export const listDisks = async (): Promise<Disk[]> => (await getJson<ResponseOf<'/api/backups/disks'>>(`${PATH}/disks`)).disks
 
-/** `current` is the password or the access token, which a sign-in that is not recent needs. */
-export const chooseDisk = (id: string, current?: string): Promise<BackupStatus> => putJson(`${PATH}/disk`, { id, current })
+/** `place` is the location that the user has seen. `current` is the password or the access token, which a sign-in that is not recent needs. */
+export const chooseDisk = (id: string, place: string, current?: string): Promise<BackupStatus> => putJson(`${PATH}/disk`, { id, seen: { place }, current })
 
-export const chooseBucket = (bucket: Bucket, current?: string): Promise<BackupStatus> => putJson(`${PATH}/bucket`, { ...bucket, current })
+export const chooseBucket = (bucket: Bucket, place: string, current?: string): Promise<BackupStatus> => putJson(`${PATH}/bucket`, { ...bucket, seen: { place }, current })
 
-export const declinePlace = (current?: string): Promise<BackupStatus> => post('decline', { current })
+export const declinePlace = (place: string, current?: string): Promise<BackupStatus> => post('decline', { seen: { place }, current })
 
 export const showKey = async (current?: string): Promise<string> => (await post<ResponseOf<'/api/backups/key', 'post'>>('key', { current })).key
 

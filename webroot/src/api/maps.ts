@@ -9,6 +9,6 @@ export const addMap = async (upload: string): Promise<StreetMap> => (await (awai
 export const deleteMap = (name: string) => send(`/api/maps/${encodeURIComponent(name)}`, { method: 'DELETE' })
 
 /** Sets where tiles come from: an address with {z}, {x} and {y}. The lake fetches them, so this server sees where people look. */
-export const setTileServer = (url: string, attribution = '') => send('/api/tile-server', { method: 'PUT', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ url, attribution }) })
+export const setTileServer = (url: string, attribution: string, seenTiles: string) => send('/api/tile-server', { method: 'PUT', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ url, attribution, seen: { tiles: seenTiles } }) })
 
 export const forgetTileServer = () => send('/api/tile-server', { method: 'DELETE' })

@@ -3,7 +3,7 @@
   import SaveStatus from '../parts/SaveStatus.svelte'
   import { FormDraft, hasCredentials } from '../state/form-draft.svelte'
   import { w } from '../words'
-  import { duration } from '../words/format'
+  import { count, duration } from '../words/format'
   import { askStatus } from './conversation.svelte'
   import FaultText from './FaultText.svelte'
 
@@ -22,6 +22,7 @@
   const id = $props.id()
   let form: HTMLFormElement
   const draft = new FormDraft('language-model', () => ({ url: saved?.url ?? '', model: saved?.model ?? '', contextTokens: saved?.contextTokens ?? MIN_CONTEXT }), {
+    isWhole: true,
     isSecret: (field, value) => field === 'url' && hasCredentials(value),
   })
   const { url, model, contextTokens } = $derived(draft.values)
@@ -67,7 +68,8 @@
     e.preventDefault()
     clearOutcome()
     const explain = (refusal: unknown) => ((fault = toFault(refusal)), '')
-    if (await draft.save(async () => askStatus.set(await saveLanguageModel(settings)), explain)) onclose()
+    if (await draft.save(async () => askStatus.set(await saveLanguageModel({ ...settings, seen: { ...draft.seen } })), explain)) onclose()
+    else if (draft.conflict) await askStatus.load()
   }
 
   function cancel() {
@@ -97,7 +99,7 @@
     <p class="dim small" id="{id}-context">{s.contextHint}</p>
   </details>
   {#if saved && (!isSameAddress || settings.model !== saved.model)}<p>{s.resetsConsent}</p>{/if}
-  <SaveStatus {draft} />
+  <SaveStatus {draft} describe={(values) => (values.url ? `${values.url} · ${values.model} · ${s.context}: ${count(values.contextTokens)}` : '')} />
   <p class="actions">
     <button class="button primary" aria-busy={draft.isSaving}>{w.save}</button>
     <button type="button" class="button" onclick={() => (runningTest ? clearOutcome() : test())} data-testid="model-test">{runningTest ? s.cancelTest : s.test}</button>

@@ -20,14 +20,15 @@ export class Attempt {
       await action()
       return true
     } catch (e) {
-      if (!(e instanceof Cancelled)) this.#fail(e)
+      if (!(e instanceof Cancelled)) this.fail(e)
       return false
     } finally {
       this.isBusy = false
     }
   }
 
-  #fail(error: unknown): void {
+  /** Shows a failure. */
+  fail(error: unknown): void {
     const code = (error instanceof ApiError && error.code) || ''
     const { errors, errorsWithDetail } = w.settings.backup
     this.problem = errors[code] ?? errorsWithDetail[code] ?? describePasswordError(error)

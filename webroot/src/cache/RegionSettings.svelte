@@ -1,34 +1,20 @@
 <script lang="ts">
   import { LEVELS, type Region, type RegionSettings } from '../api/cache'
-  import { mebibytes, parseMebibytes, policyOption, regionName, ttlChoices } from '../logic/cache'
+  import { policyOption, regionName, ttlChoices } from '../logic/cache'
   import Switch from '../parts/Switch.svelte'
   import { cache } from '../state/cache.svelte'
   import { w } from '../words'
+  import BoundForm from './BoundForm.svelte'
 
   /** The settings of a region; each change is made at once. */
   let { region, policies }: { region: Region; policies: string[] } = $props()
   const s = w.settings.cachePage
   const uid = $props.id()
-  /** The memory bound as typed, until it is submitted. */
-  let typedBound = $state<string | undefined>()
   /** The region when the policy list was opened: its numbers must not change while somebody chooses. */
   let frozenRegion = $state.raw<Region | undefined>()
 
   const errorOf = (field: keyof RegionSettings) => cache.fieldErrors[`${region.name}.${field}`] ?? ''
   const change = (field: keyof RegionSettings, to: Partial<RegionSettings>) => void cache.change(region.name, field, to)
-
-  function submitBound() {
-    if (typedBound === undefined) return
-    const bytes = parseMebibytes(typedBound)
-    if (typeof bytes === 'string') return cache.showFieldError(region.name, 'bytes', bytes)
-    typedBound = undefined
-    if (bytes !== region.boundBytes) change('bytes', { bytes })
-  }
-
-  function onKeydown(e: KeyboardEvent) {
-    if (e.key === 'Enter') submitBound()
-    else if (e.key === 'Escape') typedBound = undefined
-  }
 </script>
 
 {#snippet complaint(field: keyof RegionSettings)}
@@ -44,14 +30,7 @@
     </select>
     {@render complaint('policy')}
   </div>
-  <div>
-    <label for="{uid}-b">{s.memoryBound}</label>
-    <input
-      id="{uid}-b" class="input num" type="text" inputmode="decimal" autocomplete="off" value={typedBound ?? String(mebibytes(region.boundBytes))}
-      aria-invalid={!!errorOf('bytes')} aria-describedby="{uid}-bytes" oninput={(e) => (typedBound = e.currentTarget.value)} onblur={submitBound} onkeydown={onKeydown} data-testid="bytes"
-    />
-    {@render complaint('bytes')}
-  </div>
+  <BoundForm {region} />
   <div>
     <label for="{uid}-t">{s.keptFor}</label>
     <select id="{uid}-t" class="input" value={region.ttlSeconds ?? 0} aria-describedby="{uid}-ttlSeconds" onchange={(e) => change('ttlSeconds', { ttlSeconds: Number(e.currentTarget.value) || null })} data-testid="ttl">

@@ -3,9 +3,10 @@
   import { untrack } from 'svelte'
   import { command } from '../api/command'
   import type { App, Issued, LiveDevice } from '../api/devices'
-  import { appName, findSubject, isPhoneApp } from '../logic/live'
+  import { appName, findSubject, freeName, isPhoneApp } from '../logic/live'
   import Rich from '../parts/Rich.svelte'
   import { devices } from '../state/devices.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
@@ -18,7 +19,9 @@
   /** Connects a device in four steps: app, code, waiting, there you are. `again`: one that is known and gets a new key. */
   let { again, onclose }: { again?: LiveDevice; onclose?: () => void } = $props()
   const s = w.live.connect
-  let app = $state<App | undefined>(untrack(() => again?.app))
+  let app = $state<App | undefined>()
+  const draft = new FormDraft(`device-key:${untrack(() => again?.id ?? '')}`, () => ({ app: again?.app, name: app ? freeName(app, devices.all?.map((d) => d.name) ?? []) : '', own: true, days: 0 }))
+  app = draft.values.app
   let issued = $state.raw<Issued | undefined>()
   let typing = $state(false)
 
@@ -44,9 +47,11 @@
     issuedAt = Date.now()
     typing = !made.setup.ways[0]?.code
     issued = made
+    draft.discard()
   }
 
   function close() {
+    draft.discard()
     app = issued = undefined
     onclose?.()
   }
@@ -61,7 +66,7 @@
   <section class="apps">
     <h2>{s.title}</h2>
     <p class="dim">{s.choose}</p>
-    <Apps onchoose={(chosen) => (app = chosen)} />
+    <Apps onchoose={(chosen) => (app = draft.values.app = chosen)} />
   </section>
 {:else}
   <section class="card" data-testid="connect">
@@ -71,7 +76,7 @@
     </header>
     {#if devices.address?.reach === 'machine' && !heard && app !== 'api'}<Trouble><Rich text={s.onlyHere(!!lake.session?.open, command('up'))} /></Trouble>{/if}
     {#if !issued}
-      <KeyForm {app} id={again?.id} {onissued} oncancel={close} />
+      <KeyForm {app} {draft} id={again?.id} {onissued} oncancel={close} />
     {:else if showsCode}
       <Setup {issued} bind:typing />
       <p><button class="button primary" onclick={() => (showsCode = false)}>{s.next}</button></p>

@@ -1,41 +1,33 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import * as api from '../api/devices'
-  import { errorText } from '../api/http'
-  import { freeName } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import { devices } from '../state/devices.svelte'
+  import type { FormDraft } from '../state/form-draft.svelte'
   import { w } from '../words'
 
   interface Props {
     app: api.App
+    draft: FormDraft<{ app: api.App | undefined; name: string; own: boolean; days: number }>
     /** The device that gets a new key; without it one is added. */
     id: string | undefined
     onissued: (issued: api.Issued) => void
     oncancel: () => void
   }
   /** What has to be known before a key is made. */
-  let { app, id, onissued, oncancel }: Props = $props()
+  let { app, draft, id, onissued, oncancel }: Props = $props()
   const s = w.live.connect
   const DAYS = [1, 7, 30, 365]
-  let name = $state(untrack(() => freeName(app, devices.all?.map((d) => d.name) ?? [])))
-  let own = $state(true)
+  const values = $derived(draft.values)
   let key = $state('')
-  let days = $state(0)
-  let hasMore = $state(untrack(() => !!id || app === 'dawarich'))
-  let busy = $state(false)
-  let wrong = $state('')
+  let hasMore = $state(untrack(() => !!id || app === 'dawarich' || values.days > 0))
 
-  async function submit(e: SubmitEvent) {
+  function submit(e: SubmitEvent) {
     e.preventDefault()
+    const { name, own, days } = values
     const wish = { ...(key && { key }), ...(days > 0 && { expires: new Date(Date.now() + days * 86_400_000).toISOString() }) }
-    busy = true
-    try {
-      await devices.after(async () => onissued(await (id ? api.replaceKey(id, wish) : api.add({ name, app, own, ...wish }))))
-    } catch (error) {
-      wrong = errorText(error)
-    }
-    busy = false
+    void draft.save(() => devices.after(async () => onissued(await (id ? api.replaceKey(id, wish) : api.add({ name, app, own, ...wish })))))
   }
 </script>
 
@@ -43,21 +35,21 @@
   {#if id}
     <p class="dim">{s.oldKeyEnds}</p>
   {:else}
-    <label>{w.live.name}<input class="input" bind:value={name} required maxlength="60" autocomplete="off" /></label>
-    {#if app !== 'listenbrainz'}<div><Choice label={w.live.whose} options={[[true, w.live.you], [false, w.live.someoneElse]]} value={own} onchoose={(is) => (own = is)} /></div>{/if}
+    <label>{w.live.name}<input class="input" bind:value={values.name} required maxlength="60" autocomplete="off" /></label>
+    {#if app !== 'listenbrainz'}<div><Choice label={w.live.whose} options={[[true, w.live.you], [false, w.live.someoneElse]]} value={values.own} onchoose={(is) => (values.own = is)} /></div>{/if}
   {/if}
   {#if hasMore}
     <label>
       {s.ownKey}<input class="input" bind:value={key} pattern={'\\s*[\\w\\-]{16,128}\\s*'} title={s.keyRule} autocomplete="off" autocapitalize="off" spellcheck="false" />
       <span class="small dim">{s.ownKeyText}</span>
     </label>
-    <label>{s.keyWorks}<select class="input" bind:value={days}><option value={0}>{s.untilRevoked}</option>{#each DAYS as n (n)}<option value={n}>{s.forDays(n)}</option>{/each}</select></label>
+    <label>{s.keyWorks}<select class="input" bind:value={values.days}><option value={0}>{s.untilRevoked}</option>{#each DAYS as n (n)}<option value={n}>{s.forDays(n)}</option>{/each}</select></label>
   {:else}
     <button type="button" class="link" onclick={() => (hasMore = true)}>{s.keyOptions}</button>
   {/if}
-  {#if id || days > 0}<p class="dim">{s.keyGap} {s.unreachable(app)}</p>{/if}
-  <p class="wrong" role="alert">{wrong}</p>
-  <p><button class="button primary" disabled={busy}>{s.next}</button> <button type="button" class="button plain" onclick={oncancel}>{w.cancel}</button></p>
+  {#if id || values.days > 0}<p class="dim">{s.keyGap} {s.unreachable(app)}</p>{/if}
+  <SaveStatus {draft} onreplace={oncancel} />
+  <p><button class="button primary" disabled={draft.isSaving}>{s.next}</button> <button type="button" class="button plain" onclick={oncancel}>{w.cancel}</button></p>
 </form>
 
 <style>

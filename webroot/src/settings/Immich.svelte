@@ -23,7 +23,7 @@
   let element = $state<HTMLElement>()
 
   const status = $derived(polled.latest)
-  const draft = new FormDraft('immich', () => ({ url: status?.url ?? '' }), { isSecret: (_, url) => hasCredentials(url) })
+  const draft = new FormDraft('immich', () => ({ url: status?.url ?? '' }), { isWhole: true, isSecret: (_, url) => hasCredentials(url) })
   const isConnected = $derived(!!status && status.state !== 'disconnected' && status.state !== 'removing')
   const isWorking = $derived(status?.state === 'syncing' || status?.state === 'removing')
 
@@ -46,7 +46,8 @@
   async function onsubmit(e: SubmitEvent) {
     e.preventDefault()
     problem = ''
-    if (await draft.save(() => connectImmich(draft.values.url, apiKey).then(() => polled.load()))) [isOpen, apiKey] = [false, '']
+    if (await draft.save(() => connectImmich(draft.values.url, apiKey, draft.seen.url).then(() => polled.load()))) [isOpen, apiKey] = [false, '']
+    else if (draft.conflict) await polled.load()
   }
 </script>
 

@@ -3,7 +3,9 @@
   import { errorText } from '../api/http'
   import { deleteMap, forgetTileServer, setTileServer } from '../api/maps'
   import { bytes } from '../words/format'
+  import SaveStatus from '../parts/SaveStatus.svelte'
   import StreetLabels from '../places/StreetLabels.svelte'
+  import { FormDraft } from '../state/form-draft.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { streets } from '../state/streets.svelte'
@@ -19,7 +21,8 @@
   /** Street maps: files that the lake keeps, or a server that it asks. */
   const s = w.settings.streets
   let input = $state<HTMLInputElement>()
-  let address = $state('')
+  /** A key can be in any part of the address, so it is never stored. */
+  const draft = new FormDraft('tile-server', () => ({ url: '', host: streets.all.server?.host ?? '', tiles: streets.all.server?.tiles ?? '' }), { context: ['host', 'tiles'], isSecret: () => true })
   let problem = $state('')
   let busy = $state(false)
 
@@ -36,16 +39,17 @@
     try {
       await action()
       await streets.reload()
-      if (said) toasts.info(said)
+      toasts.info(said)
     } catch (e) {
       problem = errorText(e)
     }
     busy = false
   }
   const remove = (map: StreetMap) => change(() => deleteMap(map.name), s.removed(map.name))
-  function useServer(e: SubmitEvent) {
+  async function useServer(e: SubmitEvent) {
     e.preventDefault()
-    void change(() => setTileServer(address.trim()), '')
+    await draft.save(() => setTileServer(draft.values.url.trim(), '', draft.seen.tiles).then(() => streets.reload()))
+    if (draft.conflict) await streets.reload()
   }
 </script>
 
@@ -70,11 +74,12 @@
           {#each OFFERS as o (o.name)}<li><a class="link" href={o.url} target="_blank" rel="noreferrer noopener">{o.name}</a> {s.offers[o.name]}<code>{o.command}</code></li>{/each}
           <li class="dim">{s.mbtiles}</li>
         </ul>
-        {#if !streets.all.server}
+        {#if !streets.all.server || draft.isChanged}
           <h3>{s.server}</h3>
-          <form onsubmit={useServer}>
-            <input class="input" type="url" bind:value={address} placeholder="https://…/{'{z}/{x}/{y}'}.mvt" aria-label={s.address} aria-invalid={!!problem} required />
-            <button class="button" disabled={busy}>{s.use}</button>
+          <form onsubmit={useServer} data-testid="tile-server">
+            <input class="input" type="url" bind:value={draft.values.url} placeholder="https://…/{'{z}/{x}/{y}'}.mvt" aria-label={s.address} aria-invalid={!!draft.error} required />
+            <button class="button" disabled={busy} aria-busy={draft.isSaving}>{s.use}</button>
+            <SaveStatus {draft} describe={({ url, host }, isSaved) => (isSaved ? host : url)} onreplace={() => draft.isSaving || draft.leave()} />
           </form>
           <p class="dim">{s.notice}</p>
         {/if}
@@ -116,7 +121,13 @@
 
   form {
     display: flex;
+    flex-wrap: wrap;
     gap: var(--s8);
     margin-bottom: var(--s8);
+  }
+
+  form input {
+    flex: 1;
+    min-width: 0;
   }
 </style>

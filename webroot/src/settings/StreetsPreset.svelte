@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { errorText } from '../api/http'
+  import { EditConflict, errorText } from '../api/http'
   import { forgetTileServer, setTileServer } from '../api/maps'
   import { lake } from '../state/lake.svelte'
   import { streets } from '../state/streets.svelte'
@@ -18,11 +18,13 @@
     busy = true
     problem = ''
     try {
-      await setTileServer(PRESET.url, PRESET.attribution)
+      await setTileServer(PRESET.url, PRESET.attribution, streets.all.server?.tiles ?? '')
       toasts.info(s.used(PRESET.name), { label: w.undo, run: undo })
       await streets.reload()
     } catch (e) {
-      problem = errorText(e)
+      // The reload shows the other server in place of this offer.
+      if (e instanceof EditConflict) await streets.reload().then(() => toasts.error(e.message))
+      else problem = errorText(e)
     }
     busy = false
   }

@@ -21,7 +21,8 @@
   const s = w.sharing.form
   const id = $props.id()
   let problem = $state('')
-  let busy = $state(false)
+  const values = $derived(draft.form.values)
+  const busy = $derived(draft.form.isSaving)
   let isPreviewing = $state(false)
   /** Undefined while it is unknown. */
   let hasZone = $state<boolean | undefined>()
@@ -35,16 +36,12 @@
   async function create(e: SubmitEvent) {
     e.preventDefault()
     if (busy || !isReady) return
-    ;[busy, problem] = [true, '']
-    try {
-      const created = await createShare({ ...draft.request(), ...(draft.password && { password: draft.password }) })
+    problem = ''
+    const send = async () => {
+      oncreated(await createShare({ ...draft.request(), ...(draft.password && { password: draft.password }) }))
       draft.form.discard()
-      oncreated(created)
-    } catch (error) {
-      problem = sharingError(error)
-      draft.checkAgain()
     }
-    busy = false
+    await draft.form.save(send, (refusal) => (draft.checkAgain(), sharingError(refusal)))
   }
 </script>
 
@@ -53,24 +50,23 @@
   {#if draft.isLive}
     <label>
       <span class="small dim">{w.family.device}</span>
-      <select class="input" bind:value={draft.device}>
+      <select class="input" bind:value={values.device}>
         <option value="">{w.family.newest}</option>
         {#each devices.all?.filter(isOwnTracker) ?? [] as d (d.id)}<option value={d.id}>{d.name}</option>{/each}
       </select>
     </label>
   {:else if !draft.album}
     <div class="pair">
-      <label><span class="small dim">{s.from}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.from} required /></label>
-      <label><span class="small dim">{s.to}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.to} aria-invalid={!!draft.daysProblem} required /></label>
+      <label><span class="small dim">{s.from}</span><input class="input" type="date" max="9999-12-31" bind:value={values.from} required /></label>
+      <label><span class="small dim">{s.to}</span><input class="input" type="date" max="9999-12-31" bind:value={values.to} aria-invalid={!!draft.daysProblem} required /></label>
     </div>
     {#if draft.daysProblem}<p class="wrong" role="alert">{draft.daysProblem}</p>{/if}
   {/if}
-  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.form.values.title} placeholder={draft.album?.name} maxlength={LIMITS.title} /></label>
-  <SaveStatus draft={draft.form} />
+  <label><span class="small dim">{s.title}</span><input class="input" bind:value={values.title} placeholder={draft.album?.name} maxlength={LIMITS.title} /></label>
   <div class="pair">
     <label>
       <span class="small dim">{s.expires}</span>
-      <select class="input" bind:value={draft.lifetime}>{#each draft.lifetimes as minutes (minutes)}<option value={minutes}>{lifetimeText(minutes)}</option>{/each}</select>
+      <select class="input" bind:value={values.lifetime}>{#each draft.lifetimes as minutes (minutes)}<option value={minutes}>{lifetimeText(minutes)}</option>{/each}</select>
     </label>
     <!-- Not a password field: its owner has to pass it on, and a browser must not take it for the password of the account. -->
     <label>
@@ -81,7 +77,7 @@
   <p class="small dim" {id} hidden={!draft.password}>{s.passwordHint(LIMITS.shortestPassword)}</p>
   {#if draft.hasValidScope && draft.places.length}<PlaceSwitches {draft} />{/if}
   {#if !draft.isLive && hasPhotos()}
-    {#if !draft.album}<Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (draft.hasPhotos = on)} />{/if}
+    {#if !draft.album}<Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (values.hasPhotos = on)} />{/if}
     {#if draft.hasPhotos && draft.checked}
       {#if !draft.album || draft.offered.length}
         <PhotoPicker offered={draft.offered} fromChats={draft.checked.choices.chat_photos} chosen={draft.photos} hint={draft.album ? w.sharing.album.copies : w.sharing.picker.copies} onchoose={(ids) => (draft.photos = ids)} />
@@ -92,6 +88,7 @@
   {/if}
   <ShareSummary {draft} hasZone={!!hasZone} />
   <div class="foot">
+    <SaveStatus draft={draft.form} />
     {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
     <button type="button" class="button" disabled={!isReady} onclick={() => (isPreviewing = true)}>{w.sharing.preview}</button>
     <button class="button primary" disabled={!isReady}>{busy ? s.creating : s.create}</button>

@@ -8,33 +8,44 @@ import { daysProblem, expiryAfter, LIFETIMES, LIMITS } from './links'
 /** Typing a date passes through other dates. In milliseconds. */
 const TYPING_PAUSE = 300
 
+type Choices = {
+  title: string
+  from: string
+  to: string
+  /** The empty text stands for the newest position of all devices. */
+  device: string
+  /** In minutes. */
+  lifetime: number
+  hasPhotos: boolean
+  /** The IDs of photos. Undefined until the user has chosen. */
+  picked: string[] | undefined
+  /** The IDs of the places that the user has hidden. */
+  hidden: string[]
+}
+
 /** The fields of the share dialog, and what a link with them would show. */
 export class LinkDraft {
   readonly isLive: boolean
   /** Undefined unless an album is shared. */
   readonly album: { id: string; name: string } | undefined
   readonly lifetimes: number[]
-  from = $state('')
-  to = $state('')
-  /** The empty text stands for the newest position of all devices. */
-  device = $state('')
-  /** Only the title outlasts the dialog. What a link shows is chosen anew each time. */
-  readonly form: FormDraft<{ title: string }>
+  /** It outlasts the dialog, so it has neither the password nor a choice to show a sleeping place. */
+  readonly form: FormDraft<Choices>
   password = $state('')
-  /** In minutes. */
-  lifetime = $state(0)
-  hasPhotos = $state(false)
+  /** Each changes by itself, so that typing a title does not start a check. */
+  readonly from = $derived.by(() => this.form.values.from)
+  readonly to = $derived.by(() => this.form.values.to)
+  readonly hasPhotos = $derived.by(() => this.form.values.hasPhotos)
+  readonly #device = $derived.by(() => this.form.values.device)
   /** What the link would show with all of its photos. Undefined while it is being checked. */
   checked = $state.raw<Preview | undefined>()
   checkError = $state('')
   /** Those of the last check. They stay listed during the next one. */
   places = $state.raw<PlaceChoice[]>([])
-  #isHidden = $state<Record<string, boolean>>({})
+  #isSleepingPlaceShown = $state<Record<string, boolean>>({})
   /** Texts, so that a check with the same places does not start another. The server hides sleeping places by itself. */
   readonly #hiddenIds = $derived(this.#joinIds((place) => this.hides(place) && !place.often_slept_at))
   readonly #shownIds = $derived(this.#joinIds((place) => !this.hides(place) && place.often_slept_at))
-  /** Undefined until the user has chosen. */
-  #picked = $state.raw<string[] | undefined>()
   #attempt = $state(0)
   /** The first check starts at once. */
   #pause = 0
@@ -43,11 +54,11 @@ export class LinkDraft {
     this.isLive = 'live' in subject
     const { all, usual } = LIFETIMES[this.isLive ? 'live' : 'days']
     this.lifetimes = all
-    this.lifetime = usual
-    this.form = new FormDraft(`new-link:${JSON.stringify(subject)}`, () => ({ title: ('title' in subject && subject.title) || '' }))
-    if ('live' in subject) this.device = subject.device ?? ''
-    else if ('album' in subject) [this.album, this.hasPhotos] = [{ id: subject.album, name: subject.name }, true]
-    else ({ from: this.from, to: this.to } = subject)
+    this.album = 'album' in subject ? { id: subject.album, name: subject.name } : undefined
+    const { from, to } = 'from' in subject ? subject : { from: '', to: '' }
+    const title = ('title' in subject && subject.title) || ''
+    const device = ('live' in subject && subject.device) || ''
+    this.form = new FormDraft<Choices>(`new-link:${JSON.stringify(subject)}`, () => ({ title, from, to, device, lifetime: usual, hasPhotos: !!this.album, picked: undefined, hidden: [] }))
   }
 
   /** Why the days cannot be shared, or the empty text. */
@@ -67,27 +78,28 @@ export class LinkDraft {
   /** The chosen photos, without those that other days have taken out of the picker. An album starts with all, if they fit into a link. */
   get photos(): string[] {
     const ids = this.hasPhotos && this.checked ? [...this.offered, ...this.checked.choices.chat_photos].map(({ id }) => id) : []
-    const picked = this.#picked ?? (this.album && ids.length <= LIMITS.photos ? ids : [])
+    const picked = this.form.values.picked ?? (this.album && ids.length <= LIMITS.photos ? ids : [])
     return ids.filter((id) => picked.includes(id))
   }
 
   set photos(ids: string[]) {
-    this.#picked = ids
+    this.form.values.picked = ids
   }
 
   /** A place where the user often sleeps is hidden until they decide otherwise. */
   hides(place: PlaceChoice): boolean {
-    return this.#isHidden[place.id] ?? place.often_slept_at
+    return place.often_slept_at ? !this.#isSleepingPlaceShown[place.id] : this.form.values.hidden.includes(place.id)
   }
 
   setHidden(place: PlaceChoice, isHidden: boolean): void {
-    this.#isHidden[place.id] = isHidden
+    if (place.often_slept_at) this.#isSleepingPlaceShown[place.id] = !isHidden
+    else this.form.values.hidden = [...this.form.values.hidden.filter((id) => id !== place.id), ...(isHidden ? [place.id] : [])]
   }
 
   /** The request without its password, which a preview does not need. */
   request(): ShareRequest {
     const title = this.form.values.title.trim()
-    return { ...this.#scope(this.photos), ...(title && { title }), expires: expiryAfter(this.lifetime) }
+    return { ...this.#scope(this.photos), ...(title && { title }), expires: expiryAfter(this.form.values.lifetime) }
   }
 
   checkAgain(): void {
@@ -116,6 +128,6 @@ export class LinkDraft {
   #scope(photos: string[] | true): ShareRequest {
     const shown = this.#shownIds ? { shown_places: this.#shownIds.split(',') } : {}
     if (this.album) return { album: this.album.id, photos, ...shown }
-    return this.isLive ? { live: true, ...(this.device && { device: this.device }), ...shown } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean), ...shown }
+    return this.isLive ? { live: true, ...(this.#device && { device: this.#device }), ...shown } : { from: this.from, to: this.to, photos, hidden_places: this.#hiddenIds.split(',').filter(Boolean), ...shown }
   }
 }

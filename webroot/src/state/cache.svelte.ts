@@ -90,9 +90,9 @@ class Cache {
     }
   }
 
-  /** Shows why a value is invalid, without sending it to the lake. */
-  showFieldError(region: string, field: Field, sentence: string): void {
-    this.#setError(`${region}.${field}`, sentence)
+  /** Changes the memory bound, unless it is no longer the one that was seen. */
+  async setBound(region: string, bytes: number, seenBytes: number): Promise<void> {
+    this.#replace(await api.changeRegion(region, { bytes, seen: { bytes: seenBytes } }))
   }
 
   #replace(r: Region): void {

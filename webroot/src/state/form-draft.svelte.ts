@@ -10,6 +10,8 @@ export type Values = Record<string, unknown>
 interface Options<T> {
   /** Fields that the user does not edit, but whose change elsewhere is a conflict. */
   context?: (keyof T & string)[]
+  /** Whether the fields belong together, as an address and its key do. Two versions are then never merged. */
+  isWhole?: boolean
   /** Whether a field must stay out of the browser's storage. */
   isSecret?: (field: string, value: unknown) => boolean
   /** Turns the stored values of a conflict into fields of the form, if their names differ. */
@@ -107,7 +109,7 @@ export class FormDraft<T extends Values> {
 
   /** Accepts the conflicting version as seen, so that the next save replaces it. */
   keepMine(): void {
-    this.#rebase(this.conflict ?? {}, (field) => this.hasChanged(field))
+    this.#rebase(this.conflict ?? {}, (field) => this.#isMine(field))
   }
 
   /** Replaces the input by the conflicting version. */
@@ -168,11 +170,15 @@ export class FormDraft<T extends Values> {
     const own = [ownSaves.get(this.#name) ?? {}, ...(this.#entry?.unconfirmed.map(({ values }) => values) ?? [])]
     const differing = Object.keys(theirs).filter((field) => !isSame(theirs[field], this.seen[field]))
     const isHarmless = (field: string) =>
-      !this.#options.context?.includes(field) && (!this.hasChanged(field) || [this.values, ...own].some((values) => field in values && isSame(values[field], theirs[field])))
+      !this.#options.context?.includes(field) && (!this.#isMine(field) || [this.values, ...own].some((values) => field in values && isSame(values[field], theirs[field])))
     this.conflict = theirs as Partial<T>
     if (!differing.length || !differing.every(isHarmless)) return false
     this.keepMine()
     return true
+  }
+
+  #isMine(field: string): boolean {
+    return this.#options.isWhole === true || this.hasChanged(field)
   }
 
   #rebase(saved: Values, keepsInput: (field: string) => boolean): void {
@@ -184,7 +190,8 @@ export class FormDraft<T extends Values> {
 
   #begin(): Entry {
     const saved = this.#saved()
-    const edits = Object.fromEntries((this.#options.context ?? []).map((field) => [field, { value: saved[field], seen: saved[field] }]))
+    const fixed = this.#options.isWhole ? Object.keys(saved) : (this.#options.context ?? [])
+    const edits = Object.fromEntries(fixed.map((field) => [field, { value: saved[field], seen: saved[field] }]))
     return { id: createRandomId(), edits, unconfirmed: [] }
   }
 

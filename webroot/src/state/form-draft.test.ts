@@ -33,6 +33,17 @@ test('an edit of another field elsewhere is kept without a question', async () =
   expect(sent.at(-1)).toEqual({ name: 'Mine', category: 'bar' })
 })
 
+test('a key never goes to an address that was saved elsewhere', async () => {
+  const draft = new FormDraft('whole', () => ({ url: 'mine' }), { isWhole: true })
+  const sent: string[] = []
+  const send = () => (sent.push(draft.values.url) === 1 ? Promise.reject(new EditConflict({ url: 'theirs' })) : Promise.resolve())
+  expect(await draft.save(send)).toBe(false)
+  draft.keepMine()
+  expect(draft.seen.url).toBe('theirs')
+  expect(await draft.save(send)).toBe(true)
+  expect(sent).toEqual(['mine', 'mine'])
+})
+
 test('a save whose response was lost is no conflict, also after a reload and more typing', async () => {
   const first = new FormDraft('lost', () => SHOWN)
   first.values.name = 'Lost'

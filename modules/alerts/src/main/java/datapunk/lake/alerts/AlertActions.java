@@ -6,6 +6,7 @@ import datapunk.lake.alerts.rule.Rule;
 import datapunk.lake.alerts.state.Alert;
 import datapunk.lake.alerts.state.Preferences;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.alerts.AlertApi.ChangeRule;
 import datapunk.lake.bus.alerts.AlertApi.Limits;
@@ -14,10 +15,12 @@ import datapunk.lake.bus.alerts.AlertApi.ReceiverView;
 import datapunk.lake.bus.alerts.AlertApi.RuleView;
 import datapunk.lake.bus.alerts.AlertView;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 
 /** What the owner can view and change. Calls block. Thread-safe. */
 final class AlertActions {
+    private static final String THRESHOLD = "threshold";
+
     private final AlertStore store;
     private final List<Outbox> outboxes;
     private final InstantSource clock;
@@ -66,8 +71,23 @@ final class AlertActions {
                                     + limits.max() + " " + limits.unit() + ".")
                     .exception();
         }
-        store.tables.change(rule, change.enabled(), change.threshold());
-        return store.read().preferences().view(rule);
+        Optional<Long> replaced = change.seen().isEmpty() ? Optional.empty() : Optional.of(checkSeen(rule, change));
+        boolean isStored = store.tables.change(rule, change.enabled(), change.threshold(), replaced);
+        RuleView view = store.read().preferences().view(rule);
+        if (!isStored) {
+            throw Seen.describeConflict(JsonObject.of(THRESHOLD, view.threshold()));
+        }
+        return view;
+    }
+
+    /** Returns the threshold that the change may replace. */
+    private long checkSeen(Rule rule, ChangeRule change) {
+        long stored = store.tables.read().view(rule).threshold();
+        change.seen()
+                .check(
+                        JsonObject.of(THRESHOLD, stored),
+                        JsonObject.of(THRESHOLD, change.threshold().orElse(null)));
+        return stored;
     }
 
     AlertView mute(AlertApi.Mute mute) {

@@ -3,6 +3,7 @@ package datapunk.lake.alerts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.monitor.MonitorApi;
@@ -129,7 +130,8 @@ class ImportAlertsIT extends AlertTestCase {
                 lake.check().getFirst().text().detail());
 
         var off = lake.ask(
-                AlertApi.CHANGE_RULE, new AlertApi.ChangeRule("import-rejects", Optional.of(false), Optional.empty()));
+                AlertApi.CHANGE_RULE,
+                new AlertApi.ChangeRule("import-rejects", Optional.of(false), Optional.empty(), Seen.NOTHING));
         assertEquals(10, off.threshold());
         assertEquals(List.of(), lake.titles());
         assertEquals(List.of("firing import-rejects", "resolved import-rejects"), inbox.received(lake));

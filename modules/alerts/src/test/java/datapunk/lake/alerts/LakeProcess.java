@@ -8,6 +8,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.VerticleModule;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.alerts.AlertView;
@@ -137,7 +138,9 @@ final class LakeProcess implements AutoCloseable {
     }
 
     void setThreshold(String rule, long threshold) {
-        ask(AlertApi.CHANGE_RULE, new AlertApi.ChangeRule(rule, Optional.empty(), Optional.of(threshold)));
+        ask(
+                AlertApi.CHANGE_RULE,
+                new AlertApi.ChangeRule(rule, Optional.empty(), Optional.of(threshold), Seen.NOTHING));
     }
 
     /** Waits until a module reports a matching state. */

@@ -114,13 +114,21 @@ final class ImmichVerticle extends VerticleBase {
 
     private Future<Done> connect(ImmichApi.Connect asked) {
         Server server = Server.of(asked.url(), asked.apiKey());
+        return servers.checkSeen(asked.owner(), server, asked.seen())
+                .compose(replaced ->
+                        verify(server).compose(user -> servers.connect(asked.owner(), server, user, replaced)))
+                .onSuccess(_ -> job.request())
+                .map(Done.DONE);
+    }
+
+    /** Returns the ID of the key's user, if the key can search. */
+    private Future<String> verify(Server server) {
         return client.user(server)
                 .compose(user -> client.version(server)
                         .map(version ->
                                 AssetSearch.body(version, AssetSummary.VISIBLE.getFirst(), Optional.of(user.now())))
                         .compose(search -> client.search(server, search))
-                        .compose(_ ->
-                                change("connect", asked.owner().shard(), server.url(), server.apiKey(), user.id())));
+                        .map(user.id()));
     }
 
     /** A photo is shown without its rectangles rather than with an error. */

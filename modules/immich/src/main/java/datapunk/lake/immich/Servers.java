@@ -1,12 +1,14 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
@@ -51,6 +53,31 @@ final class Servers {
     /** Runs a statement that changes an account's row, and fails if there is none. */
     Future<?> change(String statement, Object... parameters) {
         return writes.list(statement, _ -> true, parameters).map(Servers::required);
+    }
+
+    /** Returns the address that a new server may replace; empty if it may replace any. */
+    Future<Optional<String>> checkSeen(Owner owner, Server wanted, Seen seen) {
+        if (seen.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return readUrl(owner).map(url -> {
+            seen.check(JsonObject.of("url", url), JsonObject.of("url", wanted.url()));
+            return Optional.of(url);
+        });
+    }
+
+    /** Stores a server, unless another one was connected since {@link #checkSeen}. */
+    Future<?> connect(Owner owner, Server server, String user, Optional<String> replaced) {
+        return writes.list(
+                        "connect", _ -> true, owner.shard(), server.url(), server.apiKey(), user, replaced.orElse(null))
+                .compose(stored -> stored.isEmpty()
+                        ? readUrl(owner)
+                                .compose(url -> Future.failedFuture(Seen.describeConflict(JsonObject.of("url", url))))
+                        : Future.succeededFuture());
+    }
+
+    private Future<String> readUrl(Owner owner) {
+        return status(owner).map(status -> status.url().orElse(""));
     }
 
     private static <T> T required(List<T> rows) {

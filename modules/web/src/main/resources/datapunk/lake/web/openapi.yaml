@@ -3666,6 +3666,7 @@ paths:
               properties:
                 url: {type: string, maxLength: 500}
                 apiKey: {type: string, maxLength: 500}
+                seen: {$ref: '#/components/schemas/Seen'}
       responses:
         '200':
           description: The status.
@@ -6270,6 +6271,7 @@ paths:
               properties:
                 id: {type: string}
                 current: {$ref: '#/components/schemas/BackupConfirmation'}
+                seen: {$ref: '#/components/schemas/Seen'}
       responses:
         '200':
           description: The state of backups.
@@ -6312,6 +6314,7 @@ paths:
               additionalProperties: false
               properties:
                 current: {$ref: '#/components/schemas/BackupConfirmation'}
+                seen: {$ref: '#/components/schemas/Seen'}
       responses:
         '200':
           description: The state of backups.
@@ -6502,6 +6505,7 @@ paths:
               properties:
                 enabled: {type: boolean}
                 threshold: {type: integer, description: In the rule's unit.}
+                seen: {$ref: '#/components/schemas/Seen'}
       responses:
         '200':
           description: The rule.
@@ -7517,6 +7521,7 @@ components:
         endpoint: {type: string, description: 'Such as `https://s3.example.com`. Leave it out for the provider''s own servers.'}
         region: {type: string}
         current: {$ref: '#/components/schemas/BackupConfirmation'}
+        seen: {$ref: '#/components/schemas/Seen'}
     BackupDisk:
       type: object
       required: [id, mount, folder, type, freeBytes, totalBytes, writable]
@@ -8084,6 +8089,12 @@ components:
         - Device: `name`, `mapping`.
         - Connection: any field that is listed for it.
         - Display name: `displayName`.
+        - Language model: `url`, `model`, `contextTokens`.
+        - Immich: `url`.
+        - Tile server: `host`, and `tiles`, which changes with the address.
+        - Second place of backups: `place`, which is its `location`.
+        - Alert rule: `threshold`.
+        - Cache region: `bytes`.
 
         A correction is compared only with what an earlier one has set, not with imported or detected values:
 
@@ -9897,6 +9908,7 @@ components:
       type: object
       required: [url]
       properties:
+        seen: {$ref: '#/components/schemas/Seen'}
         url:
           type: string
           description: |
@@ -10403,6 +10415,7 @@ components:
       minProperties: 1
       additionalProperties: false
       properties:
+        seen: {$ref: '#/components/schemas/Seen'}
         policy: {type: string}
         bytes: {type: integer, minimum: 65536}
         ttlSeconds: {type: [integer, 'null'], minimum: 0, description: 0 or null for no limit.}
@@ -10821,6 +10834,7 @@ components:
         model: {type: string, minLength: 1, maxLength: 200}
         key: {type: string, maxLength: 2000, description: 'If it is left out, the saved key is used while the address is the same. An empty string means no key.'}
         contextTokens: {type: integer, minimum: 8192, maximum: 1000000, default: 8192, description: The size of the model's context. A larger one allows longer results.}
+        seen: {$ref: '#/components/schemas/Seen'}
     LanguageModel:
       type: object
       required: [url, model, location, contextTokens, key]

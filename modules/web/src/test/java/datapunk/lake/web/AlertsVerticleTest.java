@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.alerts.AlertApi;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -62,7 +63,7 @@ class AlertsVerticleTest {
                 List.of(
                         new AlertApi.Mute(WebRig.IMPORT, Optional.empty()),
                         new AlertApi.Mute(WebRig.IMPORT, Optional.of(Duration.ofMinutes(90))),
-                        new AlertApi.ChangeRule("device-silent", Optional.empty(), Optional.of(48L))),
+                        new AlertApi.ChangeRule("device-silent", Optional.empty(), Optional.of(48L), Seen.NOTHING)),
                 CALLS);
     }
 

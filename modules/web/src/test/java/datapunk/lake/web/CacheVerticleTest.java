@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.CacheApi.ConfigureRegion;
 import datapunk.lake.bus.cache.CacheStatus;
@@ -209,7 +210,8 @@ class CacheVerticleTest {
                         Optional.of(Duration.ofMinutes(10)),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(false))),
+                        Optional.of(false),
+                        Seen.NOTHING)),
                 CONFIGURED);
         patch("/api/cache/regions/tiles", new JsonObject().putNull("ttlSeconds"));
         assertEquals(Optional.of(Duration.ZERO), CONFIGURED.getLast().ttl());

@@ -77,6 +77,8 @@ class CachePageIT extends BrowserTestCase {
             Locator wrong = queries.locator(".wrong:not(:empty)");
             wrong.waitFor();
             assertTrue(wrong.innerText().endsWith("."), wrong::innerText);
+            assertEquals("9999999", queries.getByTestId("bytes").inputValue());
+            queries.getByTestId("bytes").press("Escape");
             assertEquals("24", queries.getByTestId("bytes").inputValue());
         }
     }

@@ -13,20 +13,17 @@ import datapunk.lake.acceptance.support.DayToEdit;
 import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeHttp.Upload;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.SaveRace;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,19 +81,9 @@ class EditingIT {
                 List.of("PATCH", "/api/privacy-zones/" + zone, name),
                 List.of("PATCH", "/api/live/devices/old", name),
                 List.of("PUT", "/api/display-name", "{'displayName': 'New %d', 'seen': {'displayName': ''}}"))) {
-            IntFunction<HttpResponse<String>> save =
-                    i -> api.send(request.get(0), request.get(1), request.get(2).formatted(i));
-            List<HttpResponse<String>> responses = IntStream.range(0, 6)
-                    .boxed()
-                    .gather(Gatherers.mapConcurrent(6, save::apply))
-                    .toList();
-            int[] saved = IntStream.range(0, 6)
-                    .filter(i -> responses.get(i).statusCode() < 300)
-                    .toArray();
-            assertEquals(1, saved.length, request::toString);
-            JsonObject conflict = json(409, responses.get((saved[0] + 1) % 6));
-            assertTrue(conflict.getJsonObject("current").getMap().containsValue("New " + saved[0]), conflict::encode);
-            assertTrue(save.apply(saved[0]).statusCode() < 300, "A repeated save is no conflict.");
+            var race = SaveRace.run(
+                    i -> api.send(request.get(0), request.get(1), request.get(2).formatted(i)));
+            assertTrue(race.current().getMap().containsValue("New " + race.winner()), race::toString);
         }
         json(400, api.send("PATCH", "/api/geofences/old", "{'name': 'New', 'seen': {'nmae': 'Old'}}"));
     }

@@ -75,6 +75,7 @@ class JoinIT {
                     second.client()
                             .startImport(List.of(Takeout.file(folder.resolve("a.json"), Takeout.records(0, 50)))));
             assertServes(second, 50);
+            RacedSettings.check(first.runningProcess(), second.runningProcess());
             JsonArray both = processes(program);
             assertEquals(2, both.size());
             assertEquals("main", both.getJsonObject(0).getString("role"));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.acceptance.support.BrowserSession;
@@ -140,7 +141,7 @@ class SharingIT extends BrowserTestCase {
 
     @Test
     void aPlaceWhereTheUserOftenSleepsIsHiddenUnlessItIsSwitchedOn() {
-        try (BrowserSession session = open(Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE).expecting("ERR_FAILED")) {
             session.go("#/day/2021-06-05").button("Share this day").click();
             Locator flat =
                     session.byTestId("share-places").getByRole(AriaRole.SWITCH).first();
@@ -150,6 +151,17 @@ class SharingIT extends BrowserTestCase {
             session.checkPage("share-places-phone");
             flat.click();
             session.awaitText("Places that visitors see: 2 of 2");
+            session.page.getByLabel("Title").fill("Draft");
+            session.page.route("**/api/shares", Route::abort);
+            session.button("Create link").click();
+            session.awaitText("Not saved. Cannot reach");
+            assertThat(session.button("Create link")).isEnabled();
+            session.page.unroute("**/api/shares");
+            session.page.keyboard().press("Escape");
+            session.button("Share this day").click();
+            assertThat(session.page.getByLabel("Title")).hasValue("Draft");
+            assertThat(flat).not().isChecked();
+            flat.click();
             flat.click();
 
             String view = visit(session, createLink(session)).text();

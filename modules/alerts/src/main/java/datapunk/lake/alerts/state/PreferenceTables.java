@@ -43,14 +43,20 @@ public final class PreferenceTables {
         return new Preferences(rules.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)), mutes);
     }
 
-    /** Changes what is given. A threshold that equals the default follows the default from then on. */
-    public void change(Rule rule, Optional<Boolean> enabled, Optional<Long> threshold) {
-        write(
+    /**
+     * Changes what is given. A threshold that equals the default follows the default from then on.
+     *
+     * @param replaced the threshold that must be stored, unless the new one is
+     * @return false if another one is stored
+     */
+    public boolean change(Rule rule, Optional<Boolean> enabled, Optional<Long> threshold, Optional<Long> replaced) {
+        return write(
                 "rule_change",
                 rule.code(),
                 enabled.orElse(null),
                 threshold.orElse(null),
-                rule.limits().standard());
+                rule.limits().standard(),
+                replaced.orElse(null));
     }
 
     /** Silences an alert until a time, or dismisses it if there is none. */
@@ -68,7 +74,7 @@ public final class PreferenceTables {
         write("mute_remove", alert.rule().code(), alert.subject());
     }
 
-    private void write(String statement, @Nullable Object... values) {
-        writes.list(statement, _ -> true, values).await();
+    private boolean write(String statement, @Nullable Object... values) {
+        return !writes.list(statement, _ -> true, values).await().isEmpty();
     }
 }

@@ -11,10 +11,12 @@ import datapunk.lake.backup.place.ChosenBucket;
 import datapunk.lake.backup.place.MountedDisks;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.backup.BackupApi;
 import datapunk.lake.bus.backup.BackupStatus;
 import datapunk.lake.bus.backup.BackupStatus.Job;
 import datapunk.lake.objects.Scratch;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -52,20 +54,20 @@ record BackupCalls(BackedUpLake lake, BackupPlaces places, NightlyBackups nightl
             throw unusable("Cannot create the folder " + folder + ". Check that the lake may write to that disk.");
         }
         probe(new BackupFolder(folder));
-        return change(choices -> choices.choose(folder));
+        return replacePlace(chosen.seen(), choices -> choices.choose(folder));
     }
 
-    BackupStatus chooseBucket(BackupApi.Bucket typed) {
+    BackupStatus chooseBucket(BackupApi.BucketChoice chosen) {
         requireUnconfigured();
         ChosenBucket bucket;
         try {
-            bucket = ChosenBucket.parse(typed);
+            bucket = ChosenBucket.parse(chosen.bucket());
         } catch (IllegalArgumentException e) {
             throw Fault.user("backup-bucket-invalid", String.valueOf(e.getMessage()))
                     .exception();
         }
         probe(bucket.target());
-        return change(choices -> choices.choose(bucket));
+        return replacePlace(chosen.seen(), choices -> choices.choose(bucket));
     }
 
     /** Does all that a backup does, so that a missing permission is found now and not at night. */
@@ -88,9 +90,9 @@ record BackupCalls(BackedUpLake lake, BackupPlaces places, NightlyBackups nightl
         return Fault.user("backup-place-unusable", why).exception();
     }
 
-    BackupStatus decline() {
+    BackupStatus decline(Seen seen) {
         requireUnconfigured();
-        return change(BackupChoices::decline);
+        return replacePlace(seen, BackupChoices::decline);
     }
 
     private void requireUnconfigured() {
@@ -100,6 +102,18 @@ record BackupCalls(BackedUpLake lake, BackupPlaces places, NightlyBackups nightl
                             "The setting lake.backup.folder names the second place. Remove it to choose one here.")
                     .exception();
         }
+    }
+
+    /** Buckets at two providers can have one URL, so only a choice that changes nothing counts as repeated. */
+    private BackupStatus replacePlace(Seen seen, UnaryOperator<BackupChoices> choose) {
+        return change(stored -> {
+            BackupChoices wanted = choose.apply(stored);
+            if (!wanted.equals(stored)) {
+                String place = places.findSecond().map(BackupTarget::location).orElse("");
+                seen.check(JsonObject.of("place", place), JsonObject.of());
+            }
+            return wanted;
+        });
     }
 
     private BackupStatus change(UnaryOperator<BackupChoices> change) {

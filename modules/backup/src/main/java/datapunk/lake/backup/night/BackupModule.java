@@ -54,7 +54,7 @@ public final class BackupModule implements LakeModule {
         bus.answer(BackupApi.LIST_FOLDERS, _ -> run(calls::listFolders));
         bus.answer(BackupApi.CHOOSE_DISK, disk -> run(() -> calls.chooseDisk(disk)));
         bus.answer(BackupApi.CHOOSE_BUCKET, bucket -> run(() -> calls.chooseBucket(bucket)));
-        bus.answer(BackupApi.DECLINE, _ -> run(calls::decline));
+        bus.answer(BackupApi.DECLINE, asked -> run(() -> calls.decline(asked.seen())));
         bus.answer(BackupApi.SHOW_KEY, _ -> run(calls::showKey));
         bus.answer(BackupApi.CONFIRM_KEY, key -> run(() -> calls.confirmKey(key)));
         bus.answer(BackupApi.EXCLUDE, exclusion -> run(() -> calls.exclude(exclusion)));

@@ -1,7 +1,10 @@
 package datapunk.lake.backup.place;
 
+import datapunk.lake.backup.BackupException;
+import datapunk.lake.bus.LockFile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,14 +46,22 @@ public record BackupChoices(
     }
 
     /** Changes those of this data folder. */
-    public static synchronized void update(Path data, UnaryOperator<BackupChoices> change) {
-        BackupChoices changed = change.apply(read(data));
-        file(data)
-                .write(new JsonObject()
-                        .put("folder", changed.folder.map(Path::toString).orElse(null))
-                        .put("bucket", changed.bucket.map(ChosenBucket::json).orElse(null))
-                        .put("declined", changed.declined)
-                        .put("excluded", new JsonArray(changed.excluded)));
+    public static void update(Path data, UnaryOperator<BackupChoices> change) {
+        StateFile file = file(data);
+        try {
+            LockFile.change(
+                    file.path(), () -> file.write(change.apply(read(data)).json()));
+        } catch (IOException e) {
+            throw new BackupException("Cannot lock " + file.path() + ": " + e.getMessage() + ".", e);
+        }
+    }
+
+    private JsonObject json() {
+        return new JsonObject()
+                .put("folder", folder.map(Path::toString).orElse(null))
+                .put("bucket", bucket.map(ChosenBucket::json).orElse(null))
+                .put("declined", declined)
+                .put("excluded", new JsonArray(excluded));
     }
 
     /** With a folder as the second place. */

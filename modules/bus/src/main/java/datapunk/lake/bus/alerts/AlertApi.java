@@ -2,6 +2,7 @@ package datapunk.lake.bus.alerts;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.json.JsonField;
 import datapunk.lake.bus.store.live.WebhookApi.PostResult;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public final class AlertApi {
     public record CheckNow() implements BusMessage {}
 
     /** Asks to change what is given. */
-    public record ChangeRule(String rule, Optional<Boolean> enabled, Optional<Long> threshold) implements BusMessage {}
+    public record ChangeRule(String rule, Optional<Boolean> enabled, Optional<Long> threshold, Seen seen)
+            implements BusMessage {}
 
     /**
      * Asks to mute an alert.

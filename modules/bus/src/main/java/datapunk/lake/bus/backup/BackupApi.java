@@ -2,6 +2,7 @@ package datapunk.lake.bus.backup;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Seen;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +28,10 @@ public final class BackupApi {
     public static final Call<DiskId, BackupStatus> CHOOSE_DISK = new Call<>("backup.disk.choose", DEADLINE);
 
     /** The same for a bucket, after writing, reading and deleting a test object; also {@code backup-bucket-invalid}. */
-    public static final Call<Bucket, BackupStatus> CHOOSE_BUCKET = new Call<>("backup.bucket.choose", DEADLINE);
+    public static final Call<BucketChoice, BackupStatus> CHOOSE_BUCKET = new Call<>("backup.bucket.choose", DEADLINE);
 
     /** Declines a second place, and forgets a chosen one, whose backups stay; fault {@code backup-place-configured}. */
-    public static final Call<Query, BackupStatus> DECLINE = new Call<>("backup.place.decline", DEADLINE);
+    public static final Call<Decline, BackupStatus> DECLINE = new Call<>("backup.place.decline", DEADLINE);
 
     /** Returns the recovery key, which is created if there is none. The caller must show it. */
     public static final Call<Query, Key> SHOW_KEY = new Call<>("backup.key.show", DEADLINE);
@@ -67,7 +68,13 @@ public final class BackupApi {
     }
 
     /** Identifies a listed disk. */
-    public record DiskId(String id) implements BusMessage {}
+    public record DiskId(String id, Seen seen) implements BusMessage {}
+
+    /** Requests a bucket as the second place. */
+    public record BucketChoice(Bucket bucket, Seen seen) implements BusMessage {}
+
+    /** Requests that there be no second place. */
+    public record Decline(Seen seen) implements BusMessage {}
 
     /**
      * A bucket, and how to reach it.
@@ -76,8 +83,7 @@ public final class BackupApi {
      * @param endpoint empty for the provider's own servers
      */
     public record Bucket(
-            String url, String accessKey, String secretKey, Optional<String> endpoint, Optional<String> region)
-            implements BusMessage {
+            String url, String accessKey, String secretKey, Optional<String> endpoint, Optional<String> region) {
         @Override
         public String toString() {
             return "Bucket[" + url + "]";

@@ -3,6 +3,7 @@ package datapunk.lake.bus.cache;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.account.PurgeApi;
@@ -76,7 +77,8 @@ public final class CacheApi {
             Optional<Duration> ttl,
             Optional<String> level,
             Optional<Boolean> redis,
-            Optional<Boolean> warming)
+            Optional<Boolean> warming,
+            Seen seen)
             implements BusMessage {}
 
     /** Switches warming on or off. @param on whether answers are to be prefetched */

@@ -2,6 +2,7 @@ package datapunk.lake.bus.connections;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.net.URI;
@@ -19,7 +20,7 @@ public final class LlmApi {
     /** Returns the model and an account's consent. */
     public static final Call<ForAccount, AskStatus> STATUS = new Call<>("connections.llm.status", DEADLINE);
 
-    /** Saves the model; faults {@code llm-invalid} and {@code llm-key-missing}. */
+    /** Saves the model; faults {@code llm-invalid}, {@code llm-key-missing} and {@code edit-conflict}. */
     public static final Call<LlmSettings, AskStatus> SAVE = new Call<>("connections.llm.save", DEADLINE);
 
     /** Checks settings and adds the saved key, as saving them would. */
@@ -61,7 +62,8 @@ public final class LlmApi {
     public record ForAccount(Owner owner) implements BusMessage {}
 
     /** What the administrator has entered. Without a key, the saved one is used while the address is the same. */
-    public record LlmSettings(String url, String model, Optional<String> key, int contextTokens) implements BusMessage {
+    public record LlmSettings(String url, String model, Optional<String> key, int contextTokens, Seen seen)
+            implements BusMessage {
         @Override
         public String toString() {
             return "LlmSettings[" + model + "]";

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Body;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Owner;
@@ -75,7 +76,7 @@ public final class ImmichApi {
     public record RankedPhotos(List<ItemId> photos) implements BusMessage {}
 
     /** Requests a connection. */
-    public record Connect(Owner owner, String url, String apiKey) implements BusMessage {
+    public record Connect(Owner owner, String url, String apiKey, Seen seen) implements BusMessage {
         @Override
         public String toString() {
             return "Connect[" + url + "]";

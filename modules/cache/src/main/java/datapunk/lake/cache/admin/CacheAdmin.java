@@ -17,6 +17,7 @@ import datapunk.lake.cache.region.ConsistencyLevel;
 import datapunk.lake.cache.region.RegionConfig;
 import datapunk.lake.cache.region.RemovalListener;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -86,7 +87,9 @@ public final class CacheAdmin {
                                                         .map(RegionConfig::name)
                                                         .toList()) + ".")
                         .exception());
-        memory.configure(orFault(() -> requireMemory(merge(now, asked))));
+        RegionConfig wanted = orFault(() -> requireMemory(merge(now, asked)));
+        asked.seen().check(JsonObject.of("bytes", now.bytes()), JsonObject.of("bytes", wanted.bytes()));
+        memory.configure(wanted);
         return memory.status(asked.region());
     }
 

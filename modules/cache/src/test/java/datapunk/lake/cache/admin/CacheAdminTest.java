@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.cache.CacheApi.ConfigureRegion;
 import datapunk.lake.bus.cache.CacheStatus;
 import datapunk.lake.bus.cache.Explanation;
@@ -186,7 +187,8 @@ class CacheAdminTest {
 
     private static ConfigureRegion change(
             String region, Optional<String> policy, OptionalLong bytes, Optional<Duration> ttl) {
-        return new ConfigureRegion(region, policy, bytes, ttl, Optional.empty(), Optional.empty(), Optional.empty());
+        return new ConfigureRegion(
+                region, policy, bytes, ttl, Optional.empty(), Optional.empty(), Optional.empty(), Seen.NOTHING);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.CacheApi.ConfigureRegion;
 import datapunk.lake.bus.cache.CacheApi.ExplainAnswer;
@@ -84,6 +85,7 @@ class CacheAdminVerticleTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Seen.NOTHING);
     }
 }

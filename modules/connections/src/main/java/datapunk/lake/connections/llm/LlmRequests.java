@@ -16,6 +16,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.pg.WriteConnections;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.List;
@@ -69,8 +70,12 @@ public record LlmRequests(WriteConnections pool, SecretCipher cipher) {
     /** Saves the model. */
     public AskStatus save(LlmSettings settings) {
         return write(sql -> {
+            sql.execute("model_lock", ADMINISTRATOR);
             Optional<SavedModel> saved = findModel(sql);
             LlmServer server = complete(settings, saved);
+            JsonObject stored = saved.map(old -> listFields(old.url().toString(), old.model(), old.contextTokens()))
+                    .orElseGet(() -> listFields("", "", LlmApi.MIN_CONTEXT_TOKENS));
+            settings.seen().check(stored, listFields(server.url().toString(), server.model(), server.contextTokens()));
             UUID id = saved.filter(
                             old -> old.url().equals(server.url()) && old.model().equals(server.model()))
                     .map(SavedModel::id)
@@ -86,6 +91,10 @@ public record LlmRequests(WriteConnections pool, SecretCipher cipher) {
                     sealedKey);
             return readStatus(sql, Owner.ADMINISTRATOR);
         });
+    }
+
+    private static JsonObject listFields(String url, String model, int contextTokens) {
+        return JsonObject.of("url", url, "model", model, "contextTokens", contextTokens);
     }
 
     /** Forgets the model and its key. */

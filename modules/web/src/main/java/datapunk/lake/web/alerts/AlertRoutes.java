@@ -1,6 +1,7 @@
 package datapunk.lake.web.alerts;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.alerts.AlertApi;
 import datapunk.lake.bus.json.RecordJson;
 import datapunk.lake.model.Owner;
@@ -54,21 +55,26 @@ public final class AlertRoutes {
     }
 
     private static AlertApi.ChangeRule ruleChange(RoutingContext ctx) {
-        BodyFields body = body(ctx, "enabled", "threshold");
+        BodyFields given = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(given.json());
+        BodyFields body = body(given, "enabled", "threshold");
         return new AlertApi.ChangeRule(
-                Params.path(ctx, "rule"), body.find("enabled", Boolean.class), body.find("threshold", Long.class));
+                Params.path(ctx, "rule"),
+                body.find("enabled", Boolean.class),
+                body.find("threshold", Long.class),
+                seen);
     }
 
     private static AlertApi.Mute mute(RoutingContext ctx) {
-        BodyFields body = body(ctx, "minutes");
+        BodyFields body = body(BodyFields.read(ctx), "minutes");
         String range = "1 to " + LONGEST_SILENCE_MINUTES + " (one year)";
         Optional<Long> minutes = body.find("minutes", Long.class)
                 .flatMap(_ -> body.find("minutes", Long.class, range, n -> n >= 1 && n <= LONGEST_SILENCE_MINUTES));
         return new AlertApi.Mute(id(ctx), minutes.map(Duration::ofMinutes));
     }
 
-    private static BodyFields body(RoutingContext ctx, String... fields) {
-        var body = BodyFields.read(ctx).refuseNull();
+    private static BodyFields body(BodyFields given, String... fields) {
+        var body = given.refuseNull();
         body.allow(
                 List.of(fields),
                 name -> BodyFields.describe(

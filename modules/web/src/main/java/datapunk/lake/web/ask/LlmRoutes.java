@@ -1,6 +1,7 @@
 package datapunk.lake.web.ask;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.connections.LlmApi;
 import datapunk.lake.bus.connections.LlmApi.AskStatus;
 import datapunk.lake.bus.json.RecordJson;
@@ -59,12 +60,15 @@ public record LlmRoutes(Bus bus, AskService service) {
     }
 
     private static LlmApi.LlmSettings readSettings(RoutingContext ctx) {
-        BodyFields body = BodyFields.read(ctx).allow("url", "model", "key", "contextTokens");
+        BodyFields body = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(body.json());
+        body.allow("url", "model", "key", "contextTokens");
         return new LlmApi.LlmSettings(
                 body.require("url", String.class),
                 body.require("model", String.class),
                 body.find("key", String.class),
-                body.find("contextTokens", Integer.class).orElse(LlmApi.MIN_CONTEXT_TOKENS));
+                body.find("contextTokens", Integer.class).orElse(LlmApi.MIN_CONTEXT_TOKENS),
+                seen);
     }
 
     private static LlmApi.ForAccount readAccount(RoutingContext ctx) {

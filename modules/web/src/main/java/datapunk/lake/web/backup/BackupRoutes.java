@@ -3,6 +3,7 @@ package datapunk.lake.web.backup;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.backup.BackupApi;
 import datapunk.lake.bus.backup.BackupStatus;
 import datapunk.lake.bus.backup.BackupStatus.Job;
@@ -68,24 +69,29 @@ public record BackupRoutes(Bus bus, PasswordConfirmation passwords, OpenAccess a
     }
 
     private Future<BackupStatus> chooseDisk(RoutingContext ctx) {
-        BodyFields body = BodyFields.read(ctx).allow("id", CURRENT);
-        var disk = new BackupApi.DiskId(body.require("id", String.class));
+        BodyFields body = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(body.json());
+        var disk = new BackupApi.DiskId(body.allow("id", CURRENT).require("id", String.class), seen);
         return requireAdministrator(ctx, body).compose(_ -> bus.ask(BackupApi.CHOOSE_DISK, disk));
     }
 
     private Future<BackupStatus> chooseBucket(RoutingContext ctx) {
-        BodyFields body = BodyFields.read(ctx).allow("url", "accessKey", "secretKey", "endpoint", "region", CURRENT);
-        BackupApi.Bucket bucket = BucketFields.read(body);
+        BodyFields body = BodyFields.read(ctx);
+        Seen seen = Seen.takeFrom(body.json());
+        BackupApi.Bucket bucket =
+                BucketFields.read(body.allow("url", "accessKey", "secretKey", "endpoint", "region", CURRENT));
         return requireAdministrator(ctx, body)
                 .compose(_ -> ctx.vertx().executeBlocking(() -> BucketFields.requireAllowed(bucket), false))
-                .compose(_ -> bus.ask(BackupApi.CHOOSE_BUCKET, bucket));
+                .compose(_ -> bus.ask(BackupApi.CHOOSE_BUCKET, new BackupApi.BucketChoice(bucket, seen)));
     }
 
     /** It gives nothing away, so an open lake allows it. */
     private Future<BackupStatus> decline(RoutingContext ctx) {
+        BodyFields body = BodyFields.readOptional(ctx);
+        var decline = new BackupApi.Decline(Seen.takeFrom(body.json()));
         return passwords
-                .requireUnlessRecent(ctx, PasswordBody.read(ctx, CURRENT))
-                .compose(_ -> bus.ask(BackupApi.DECLINE, QUERY));
+                .requireUnlessRecent(ctx, body.allow(CURRENT))
+                .compose(_ -> bus.ask(BackupApi.DECLINE, decline));
     }
 
     private Future<BackupApi.Key> showKey(RoutingContext ctx) {

@@ -1,6 +1,7 @@
 package datapunk.lake.web.cache;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.cache.CacheApi.ConfigureRegion;
 import datapunk.lake.bus.cache.CacheApi.SwitchWarmer;
 import datapunk.lake.web.request.BodyFields;
@@ -19,8 +20,10 @@ final class RegionChangeParser {
 
     static ConfigureRegion of(String region, @Nullable Buffer body) {
         Fault usage = BodyFields.describe("Send at least one of " + String.join(", ", FIELDS) + " as JSON.");
-        BodyFields fields = BodyFields.read(body, usage)
-                .allow(FIELDS, field -> wrong(field, "is not a known field. Use " + String.join(", ", FIELDS)))
+        BodyFields given = BodyFields.read(body, usage);
+        Seen seen = Seen.takeFrom(given.json());
+        BodyFields fields = given.allow(
+                        FIELDS, field -> wrong(field, "is not a known field. Use " + String.join(", ", FIELDS)))
                 .explain((field, expected) -> wrong(field, "must be " + expected));
         if (fields.json().isEmpty()) {
             throw usage.exception();
@@ -33,7 +36,8 @@ final class RegionChangeParser {
                 ttl(fields),
                 strict.find("level", String.class),
                 strict.find("redis", Boolean.class),
-                strict.find("warming", Boolean.class));
+                strict.find("warming", Boolean.class),
+                seen);
     }
 
     static SwitchWarmer warmer(@Nullable Buffer body) {

@@ -1,6 +1,7 @@
 package datapunk.lake.web.media;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
@@ -36,8 +37,11 @@ public record ImmichRoutes(Bus bus, Owner owner) {
 
     private void connect(RoutingContext ctx) {
         var body = BodyFields.read(ctx).explain("The body needs the texts url and apiKey.");
-        var request =
-                new ImmichApi.Connect(owner, body.require("url", String.class), body.require("apiKey", String.class));
+        var request = new ImmichApi.Connect(
+                owner,
+                body.require("url", String.class),
+                body.require("apiKey", String.class),
+                Seen.takeFrom(body.json()));
         sendStatus(ctx, bus.ask(ImmichApi.CONNECT, request));
     }
 

@@ -1,6 +1,8 @@
 package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.LockFile;
+import datapunk.lake.bus.Seen;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -33,12 +35,22 @@ final class TileServerFile {
         }
     }
 
-    void write(TileServer server) throws IOException {
+    /** Compares only what every account may know, because the address may hold a key. */
+    void write(TileServer server, Seen seen) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         Path next = file.resolveSibling(".tile-server.json");
         var json = new JsonObject().put("url", server.url()).put("attribution", server.attribution());
-        Files.writeString(next, json.encodePrettily());
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        LockFile.change(file, () -> {
+            JsonObject stored =
+                    read().map(TileServerFile::identify).orElseGet(() -> JsonObject.of("host", "", "tiles", ""));
+            seen.check(stored, identify(server));
+            Files.writeString(next, json.encodePrettily());
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        });
+    }
+
+    private static JsonObject identify(TileServer server) {
+        return JsonObject.of("host", server.host(), "tiles", server.json(false).getString("tiles"));
     }
 
     void delete() throws IOException {

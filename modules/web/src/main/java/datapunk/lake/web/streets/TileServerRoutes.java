@@ -2,6 +2,7 @@ package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.request.BodyFields;
@@ -51,12 +52,14 @@ public final class TileServerRoutes {
 
     /** Gets the tile of the whole world first, so that a wrong address or key is told at once. */
     private void set(RoutingContext ctx) {
-        TileServer server = server(ctx);
+        BodyFields body = readBody(ctx);
+        TileServer server = server(body);
+        Seen seen = Seen.takeFrom(body.json());
         client.get(server, 0, 0, 0)
                 .recover(error ->
                         isMissing(error) ? Future.succeededFuture(Buffer.buffer()) : Future.failedFuture(error))
                 .compose(tile -> vertx.executeBlocking(() -> {
-                    file.write(server);
+                    file.write(server, seen);
                     return server;
                 }))
                 .compose(written -> ctx.json(server.json(true)))
@@ -67,11 +70,14 @@ public final class TileServerRoutes {
         return error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING;
     }
 
-    private static TileServer server(RoutingContext ctx) {
+    private static BodyFields readBody(RoutingContext ctx) {
         Fault usage = BodyFields.describe(
                 "Send {\"url\": \"https://…/{z}/{x}/{y}.mvt\", \"attribution\": \"…\"}. The attribution is"
                         + " optional.");
-        var body = BodyFields.read(ctx.body().buffer(), usage);
+        return BodyFields.read(ctx.body().buffer(), usage);
+    }
+
+    private static TileServer server(BodyFields body) {
         String url = body.require("url", String.class).strip();
         return new TileServer(
                 url, MapDescription.plain(Objects.toString(body.json().getString("attribution"), "")));

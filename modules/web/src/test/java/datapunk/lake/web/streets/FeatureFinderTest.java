@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.Seen;
 import datapunk.lake.web.streets.MapFeature.Nearby;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -71,7 +72,7 @@ class FeatureFinderTest {
 
     @Test
     void aPageInsteadOfATileIsReported() throws IOException {
-        new TileServerFile(folder).write(new TileServer("https://tiles.example.org/{z}/{x}/{y}.mvt", ""));
+        new TileServerFile(folder).write(new TileServer("https://tiles.example.org/{z}/{x}/{y}.mvt", ""), Seen.NOTHING);
         assertEquals(
                 "map-unusable",
                 assertThrows(FaultException.class, () -> find(FeatureType.STREET, LON, LAT))

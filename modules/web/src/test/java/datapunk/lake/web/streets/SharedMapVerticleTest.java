@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.Seen;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.web.WebRig;
 import datapunk.lake.web.WebRig.Reply;
@@ -79,7 +80,9 @@ class SharedMapVerticleTest {
 
     private void setServer(String ending) throws IOException {
         new TileServerFile(folder)
-                .write(new TileServer("http://127.0.0.1:" + port + "/tiles/{z}/{x}/{y}." + ending, "© Server"));
+                .write(
+                        new TileServer("http://127.0.0.1:" + port + "/tiles/{z}/{x}/{y}." + ending, "© Server"),
+                        Seen.NOTHING);
     }
 
     private Reply get(String rest) {
