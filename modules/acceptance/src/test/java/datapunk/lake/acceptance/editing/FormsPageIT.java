@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
+import datapunk.lake.acceptance.spending.SpendingPages;
 import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
+import datapunk.lake.acceptance.support.FakeImmich;
 import datapunk.lake.acceptance.support.JapanTrip;
 import datapunk.lake.acceptance.support.Screen;
+import datapunk.lake.testkit.SeaweedServer;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,46 +24,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Forms keep what was typed when a save fails or conflicts, and across a reload. */
+/** Forms keep what was typed when a save fails or conflicts, and across a reload. Later tests edit more of the lake. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FormsPageIT extends BrowserTestCase {
-    private static final Pattern API = Pattern.compile("/api/");
     private static final String ALBUM = "0123456789abcdef0123456789abcdef";
     private static final String DAY = "#/day/2024-04-03";
-    private static final String FIELD = "textarea, input:not([type=range]), select";
+    private static final String FAILED = "Failed to load resource";
+    private static final String SECRET = "hunter2hunter2hunter2";
+    private static final String SHARE = "role=button[name='Share this trip']";
+    private static final String FIRST_PLACE = "[data-testid=share-places] [role=switch] >> nth=0";
+    private static final String THRESHOLD = "input[aria-label*='Device silent']";
 
     private ApiAccount api;
-
-    /**
-     * @param clicks the selectors that open it
-     * @param field its selector within the form
-     * @param inputs the first is sent while the network is cut; a second conflicts with a save from elsewhere
-     * @param otherValues are saved elsewhere: the first before the page shows it, the second without the page seeing it
-     */
-    private record Form(
-            String hash,
-            List<String> clicks,
-            String field,
-            List<String> inputs,
-            List<String> otherValues,
-            Consumer<String> saveElsewhere) {
-        static Form ofText(String hash, List<String> clicks, Consumer<String> saveElsewhere) {
-            return new Form(hash, clicks, FIELD, List.of("Lost", "Mine"), List.of("Seen", "Theirs"), saveElsewhere);
-        }
-
-        Form at(String selector) {
-            return new Form(hash, clicks, selector, inputs, otherValues, saveElsewhere);
-        }
-
-        static Form ofNew(String hash, List<String> clicks, String field, String input) {
-            return new Form(hash, clicks, field, List.of(input), List.of(), _ -> {});
-        }
-    }
 
     FormsPageIT() {
         super(With.TOKEN);
@@ -149,21 +134,21 @@ class FormsPageIT extends BrowserTestCase {
         correct("{'kind': 'link-payment', 'payment': '%s', 'link': 'place', 'at': '2024-04-12T12:00:00Z'}")
                 .accept(payment);
         return List.of(
-                new Form(
+                Form.of(
                         "#/photos?photo=" + photo,
                         List.of("[data-testid=open-info]", "[data-testid=photo-info] >> text=Correct date"),
-                        FIELD,
+                        Form.FIELD,
                         List.of("2020-03-02T10:00", "2020-03-03T10:00"),
                         List.of("2020-03-04", "2020-03-05"),
                         correct("{'kind': 'retime-photo', 'photo': '" + photo + "', 'local_time': '%sT10:00:00'}")),
-                new Form(
+                Form.of(
                         "#/people/me",
                         List.of(),
                         "[data-testid=own-birthday]",
                         List.of("1980-01-02", "1980-01-03"),
                         List.of("1980-01-04", "1980-01-05"),
                         correct("{'kind': 'set-birthday', 'birthday': '%s'}")),
-                new Form(
+                Form.of(
                         "#/settings/history",
                         List.of("[aria-label^='Change: ']"),
                         "[type=date]",
@@ -172,8 +157,8 @@ class FormsPageIT extends BrowserTestCase {
                         correct("{'kind': 'set-home', 'lon': 12.3731, 'lat': 51.3397, 'first_day': '%s-01-01'}")),
                 Form.ofNew("#/payments?record=" + payment, click("Correct"), "select >> nth=1", "No place"),
                 Form.ofNew("#/people/me", List.of(), "[data-testid=own-alias]", "robin@example.org"),
-                Form.ofNew("#/photos?view=albums", click("New album"), FIELD, "Autumn"),
-                new Form(
+                Form.ofNew("#/photos?view=albums", click("New album"), Form.FIELD, "Autumn"),
+                Form.of(
                         DAY,
                         List.of("li.stay strong >> nth=1", "[role=menuitem]:has-text('Edit times')"),
                         "[type=time]",
@@ -183,88 +168,128 @@ class FormsPageIT extends BrowserTestCase {
                                 "{'kind': 'retime-stay', 'at': '2024-04-03T16:00:00Z', 'start': '2024-04-03T15%s:00Z', 'end': '2024-04-03T16:20:00Z'}")));
     }
 
-    private BrowserSession signIn(Screen screen) {
-        BrowserSession session = open(screen).expecting("Failed to load resource");
+    private BrowserSession signIn(BrowserSession session) {
         session.page.navigate(lake.link());
         return session.awaitIdle();
     }
 
+    private List<Form> listSettings(List<String> servers) {
+        String url = servers.getFirst();
+        Consumer<String> bound = send("PATCH", "/api/cache/regions/tiles", "{'bytes': %s}");
+        return List.of(
+                Form.ofNew("#/devices", List.of("button:has-text('OwnTracks')"), "[maxlength='60']", "Watch"),
+                Form.of(
+                                "#/settings/connections",
+                                List.of("[data-testid=immich] summary"),
+                                "[placeholder$=':2283']",
+                                servers.subList(0, 2),
+                                servers.subList(2, 4),
+                                send("PUT", "/api/immich", "{'url': '%s', 'apiKey': '" + FakeImmich.KEY + "'}"))
+                        .filling(Map.of("[data-testid=immich] [type=password]", FakeImmich.KEY)),
+                Form.ofText(
+                                "#/settings/streets",
+                                List.of("[data-testid=model-edit]"),
+                                send("PUT", "/api/ask/model", "{'url': '" + url + "', 'model': '%s'}"))
+                        .at("[maxlength='200']"),
+                Form.of(
+                        "#/settings/streets",
+                        List.of(),
+                        "[placeholder$='.mvt']",
+                        List.of(url + "/{z}/{x}/{y}.mvt", url + "/{z}/{x}/{y}.pbf"),
+                        List.of("127.0.0.1"),
+                        _ -> send("PUT", "/api/tile-server", "{'url': '%s/{z}/{x}/{y}.png'}")
+                                .accept(url)),
+                Form.of(
+                        "#/cache",
+                        List.of(),
+                        "[data-testid=bytes]",
+                        List.of("20", "21"),
+                        List.of("22", "23"),
+                        mebibytes -> bound.accept(String.valueOf(Long.parseLong(mebibytes) << 20))),
+                Form.of(
+                        "#/alerts",
+                        List.of(),
+                        THRESHOLD,
+                        List.of("30", "31"),
+                        List.of("32", "33"),
+                        send("PATCH", "/api/alerts/rules/device-silent", "{'threshold': %s}")));
+    }
+
     @Test
-    void eachFormOutlastsALostResponseAndShowsAConflict() {
-        List<Form> forms = new ArrayList<>(listTextForms());
-        forms.addAll(listOtherForms());
-        forms.forEach(form -> form.otherValues().stream().limit(1).forEach(form.saveElsewhere()));
-        try (BrowserSession session = signIn(Screen.PHONE)) {
-            forms.forEach(form -> check(session, form));
+    @Order(1)
+    void spendingIsShownOnItsPages() {
+        try (BrowserSession session = signIn(open(Screen.DESKTOP))) {
+            SpendingPages.checkTrip(session);
+            session.page.setViewportSize(Screen.PHONE.width(), Screen.PHONE.height());
+            SpendingPages.checkPlaceYearAndToday(session);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void eachFormOutlastsALostResponseAndShowsAConflict() throws IOException {
+        try (var first = new FakeImmich();
+                var second = new FakeImmich();
+                var third = new FakeImmich();
+                var fourth = new FakeImmich()) {
+            first.overrides.put("/0/", exchange -> exchange.sendResponseHeaders(200, -1));
+            List<Form> forms = new ArrayList<>(listTextForms());
+            forms.addAll(listOtherForms());
+            forms.addAll(listSettings(List.of(first.url(), second.url(), third.url(), fourth.url())));
+            forms.forEach(Form::seed);
+            try (BrowserSession session = signIn(open(Screen.PHONE).expecting(FAILED))) {
+                forms.forEach(form -> form.check(session));
+            }
         }
         assertEquals(1, api.get("/api/photos/albums").encode().split("Autumn", -1).length - 1);
     }
 
-    private void check(BrowserSession session, Form form) {
-        Page page = session.go(form.hash()).page;
-        form.clicks().forEach(selector -> page.locator(selector).first().click());
-        Locator field = page.locator("form:not([role=search]):visible, [data-testid=actions]")
-                .locator(form.field())
-                .first();
-        String typed = type(field, form.inputs().getFirst());
-        List<Integer> statuses = new ArrayList<>();
-        page.route(API, route -> {
-            if (!route.request().method().equals("GET")) {
-                statuses.add(route.fetch().status() / 100);
-            }
-            route.abort();
-        });
-        submit(field);
-        assertThat(page.locator("form [role=alert]").getByText("Not saved. Cannot reach"))
-                .isVisible();
-        assertThat(field).hasValue(typed);
-        assertEquals(List.of(2), statuses, form::hash);
-        page.unroute(API);
-
-        if (form.otherValues().isEmpty()) {
-            awaitSaved(page, () -> submit(field));
-            return;
+    @Test
+    @Tag("slow")
+    void aBucketDoesNotReplaceAnotherOneUnseen(@TempDir Path folder) throws IOException {
+        try (var server = new SeaweedServer(folder);
+                BrowserSession session = signIn(open(Screen.PHONE).expecting(FAILED))) {
+            String url = "s3://" + server.createBucket();
+            String endpoint = "http://127.0.0.1:" + server.port();
+            String bucket = JsonObject.of(
+                            "url",
+                            "%s",
+                            "accessKey",
+                            SeaweedServer.ACCESS_KEY,
+                            "secretKey",
+                            SeaweedServer.SECRET_KEY,
+                            "endpoint",
+                            endpoint)
+                    .encode();
+            Form.of(
+                            "#/settings/backup",
+                            List.of("summary:text-is('Use a bucket')"),
+                            "[placeholder^='s3:']",
+                            List.of(url + "/lost", url + "/mine"),
+                            List.of(url + "/theirs"),
+                            send("PUT", "/api/backups/bucket", bucket))
+                    .filling(Map.of(
+                            "label:has-text('Access key') input",
+                            SeaweedServer.ACCESS_KEY,
+                            "label:has-text('Secret key') input",
+                            SeaweedServer.SECRET_KEY,
+                            "label:has-text('Endpoint') input",
+                            endpoint))
+                    .check(session);
+            assertThat(session.byTestId("backup-place")).containsText(url + "/mine");
+            assertEquals(
+                    JsonObject.of("place", url + "/mine"),
+                    json(409, api.send("POST", "/api/backups/decline", "{'seen': {'place': ''}}"))
+                            .getJsonObject("current"));
         }
-        type(field, form.inputs().getLast());
-        form.saveElsewhere().accept(form.otherValues().getLast());
-        submit(field);
-        Locator conflict = session.byTestId("conflict");
-        assertThat(conflict.locator("dd").first())
-                .containsText(form.otherValues().getLast());
-        assertThat(conflict.locator("dd").last())
-                .containsText(form.inputs().getLast().substring(0, 4));
-        assertThat(conflict).isFocused();
-        assertTrue(conflict.boundingBox().width < page.viewportSize().width, form::hash);
-        awaitSaved(page, () -> conflict.getByText("Replace with mine").press("Enter"));
-    }
-
-    private static String type(Locator field, String input) {
-        if ((Boolean) field.evaluate("field => field instanceof HTMLSelectElement")) {
-            field.selectOption(new SelectOption().setLabel(input));
-        } else {
-            field.fill(input);
-        }
-        return field.inputValue();
-    }
-
-    private static void submit(Locator field) {
-        field.locator("xpath=ancestor::div[@role='dialog']|ancestor::form")
-                .first()
-                .locator("button:not([type=button]):not([role])")
-                .first()
-                .press("Enter");
-    }
-
-    private static void awaitSaved(Page page, Runnable save) {
-        var response = page.waitForResponse(sent -> !sent.request().method().equals("GET"), save);
-        assertTrue(response.ok(), response::text);
-        page.waitForFunction("() => !Object.keys(localStorage).some(key => key.startsWith('lake-draft'))");
     }
 
     @Test
+    @Order(2)
     void aDraftOutlastsMidnightAReloadAndEscapeButNotTheSession() {
         create("/api/live/devices", "{'name': 'Tablet', 'app': 'owntracks'}");
-        try (BrowserSession session = signIn(Screen.DESKTOP)) {
+        try (BrowserSession session = signIn(open(Screen.DESKTOP).expecting(FAILED))) {
+            typeDrafts(session);
             Page page = session.go("#/today").page;
             Locator note = page.locator("textarea");
             note.fill("Late");
@@ -287,21 +312,7 @@ class FormsPageIT extends BrowserTestCase {
             session.button("Combine both").click();
             page.keyboard().press("Control+Enter");
             assertThat(session.byTestId("note")).hasText("Theirs Late thought");
-
-            checkADraftWhoseListHasLostItsPlace(session);
-
-            session.go("#/trips").button("Add trip").click();
-            page.getByLabel("Title").fill("Unsaved");
-            page.keyboard().press("Escape");
-            session.go("#/devices/tablet")
-                    .page
-                    .locator("main")
-                    .getByText("Add", new Locator.GetByTextOptions().setExact(true))
-                    .click();
-            page.locator("[type=password]").fill("hunter2");
-            session.go("#/trips").button("Add trip").click();
-            assertThat(page.getByLabel("Title")).hasValue("Unsaved");
-            assertFalse(readStorage(page).contains("hunter2"));
+            checkDrafts(session);
 
             api.send("DELETE", "/api/sessions", "");
             page.locator("[type=password]").waitFor();
@@ -309,16 +320,56 @@ class FormsPageIT extends BrowserTestCase {
         }
     }
 
-    private void checkADraftWhoseListHasLostItsPlace(BrowserSession session) {
+    /** One reload then serves all of them. */
+    private void typeDrafts(BrowserSession session) {
+        Page page = session.go("#/trips").page;
+        session.button("Add trip").click();
+        page.getByLabel("Title").fill("Unsaved");
+        page.keyboard().press("Escape");
+
+        session.go("#/trip/2024-04-10").page.locator(SHARE).first().click();
+        page.getByLabel("Last day").fill("2024-04-20");
+        page.locator("dialog select").selectOption(new SelectOption().setIndex(0));
+        page.locator("dialog [minlength]").fill(SECRET);
+        page.locator(FIRST_PLACE).click();
+        page.keyboard().press("Escape");
+
+        session.go("#/devices/tablet")
+                .page
+                .locator("main")
+                .getByText("Add", new Locator.GetByTextOptions().setExact(true))
+                .click();
+        page.locator("[type=password]").fill(SECRET);
+        session.go("#/devices").button("Dawarich").click();
+        page.locator("[maxlength='60']").fill("Watch");
+        page.locator("form [pattern]").fill(SECRET);
+        session.go("#/alerts").page.locator(THRESHOLD).fill("2 days");
+
+        // The list loses the place of this draft.
         JsonObject place = api.get("/api/unnamed").getJsonArray("unnamed").getJsonObject(0);
-        Page page = session.go("#/places").page;
-        page.locator("section.card .note button").click();
+        session.go("#/places").page.locator("section.card .note button").click();
         page.locator("section.card input").first().fill("Bakery");
         correct("{'kind': 'name-place', 'lon': " + place.getDouble("lon") + ", 'lat': " + place.getDouble("lat")
                         + ", 'name': '%s'}")
                 .accept("Theirs");
-        page.reload();
+        assertFalse(readStorage(page).contains(SECRET));
+    }
+
+    private static void checkDrafts(BrowserSession session) {
+        Page page = session.go("#/places").page;
         assertThat(page.locator("section.card input").last()).hasValue("Bakery");
+        assertThat(session.go("#/alerts").page.locator(THRESHOLD)).hasValue("2 days");
+        assertThat(session.go("#/devices").byTestId("connect")).containsText("Dawarich");
+        assertThat(page.locator("[maxlength='60']")).hasValue("Watch");
+
+        session.go("#/trip/2024-04-10").page.locator(SHARE).first().click();
+        assertThat(page.getByLabel("Last day")).hasValue("2024-04-20");
+        assertThat(page.locator("dialog select")).hasJSProperty("selectedIndex", 0);
+        assertThat(page.locator(FIRST_PLACE)).not().isChecked();
+        session.checkPage("share-draft");
+
+        session.go("#/trips").button("Add trip").click();
+        assertThat(page.getByLabel("Title")).hasValue("Unsaved");
     }
 
     private static String readStorage(Page page) {
