@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
-import datapunk.lake.acceptance.spending.SpendingPages;
 import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
@@ -216,17 +215,7 @@ class FormsPageIT extends BrowserTestCase {
     }
 
     @Test
-    @Order(1)
-    void spendingIsShownOnItsPages() {
-        try (BrowserSession session = signIn(open(Screen.DESKTOP))) {
-            SpendingPages.checkTrip(session);
-            session.page.setViewportSize(Screen.PHONE.width(), Screen.PHONE.height());
-            SpendingPages.checkPlaceYearAndToday(session);
-        }
-    }
-
-    @Test
-    @Order(3)
+    @Order(2)
     void eachFormOutlastsALostResponseAndShowsAConflict() throws IOException {
         try (var first = new FakeImmich();
                 var second = new FakeImmich();
@@ -285,7 +274,7 @@ class FormsPageIT extends BrowserTestCase {
     }
 
     @Test
-    @Order(2)
+    @Order(1)
     void aDraftOutlastsMidnightAReloadAndEscapeButNotTheSession() {
         create("/api/live/devices", "{'name': 'Tablet', 'app': 'owntracks'}");
         try (BrowserSession session = signIn(open(Screen.DESKTOP).expecting(FAILED))) {

@@ -1,6 +1,6 @@
 /** Spending, and its links to places, trips and receipts.
  *
- * <p>Tests {@code docs/using/spending.md}. Its pages are checked with the feature {@code editing}.
+ * <p>Tests {@code docs/using/spending.md}.
  */
 @NullMarked
 package datapunk.lake.acceptance.spending;
