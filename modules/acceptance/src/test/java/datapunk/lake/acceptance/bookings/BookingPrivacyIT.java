@@ -7,7 +7,6 @@ import static datapunk.lake.acceptance.bookings.BookingEmails.writeMailbox;
 import static datapunk.lake.acceptance.support.ApiAccount.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.acceptance.support.ApiAccount;
 import datapunk.lake.acceptance.support.LakeUnderTest;
@@ -76,7 +75,7 @@ class BookingPrivacyIT {
             JsonObject years = places.callTool("get_statistics", "{'periods':true}");
             lake.load(SAMPLES.resolve("amazon-orders.csv"));
 
-            assertTrue(years.encode().contains("2024"), years::encode);
+            assertFalse(years.encode().contains("2024"), "the year of an email or a purchase");
             assertEquals(years, places.callTool("get_statistics", "{'periods':true}"));
             assertEquals(List.of("amazon", "google.pay", "mail.orders"), listSources(user.createKey(List.of("money"))));
             assertEquals(List.of("mail.bookings"), listSources(user.createKey(List.of("bookings"))));
