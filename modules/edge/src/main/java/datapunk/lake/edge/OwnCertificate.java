@@ -1,13 +1,12 @@
 package datapunk.lake.edge;
 
+import datapunk.lake.bus.LockFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -58,14 +57,12 @@ public record OwnCertificate(Path folder, String host, List<String> otherHosts) 
         }
         try {
             Files.createDirectories(folder);
-            try (var lock = FileChannel.open(
-                            folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    var _ = lock.lock()) {
+            LockFile.change(certificate(), () -> {
                 Optional<PemPair> current = read();
                 if (current.filter(pair -> isFit(pair, now)).isEmpty()) {
                     write(current.map(PemPair::listHosts).orElse(List.of()), now);
                 }
-            }
+            });
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the lake's certificate to " + folder + ".", e);
         }
