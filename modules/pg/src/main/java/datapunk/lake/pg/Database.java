@@ -49,6 +49,7 @@ public final class Database {
     private final DatabaseAddress address;
     private final String admission;
     private final WriteGate gate = new WriteGate();
+    private final SessionLocks locks = new SessionLocks(this);
     private final List<Pool> pools = new CopyOnWriteArrayList<>();
     private final List<Writes> statements = new CopyOnWriteArrayList<>();
     private final List<WriteConnections> writers = new CopyOnWriteArrayList<>();
@@ -88,6 +89,11 @@ public final class Database {
     /** The gate that all writes pass. */
     public WriteGate gate() {
         return gate;
+    }
+
+    /** Its named locks. */
+    public SessionLocks locks() {
+        return locks;
     }
 
     /** A new pool for single statements that write. */
@@ -163,9 +169,7 @@ public final class Database {
 
     /** A JDBC connection outside the pools, with autocommit off. The caller closes it. Blocks. */
     public Connection open() throws SQLException {
-        Connection connection = address.options().tls().mode() == SslMode.PREFER
-                ? preferTls()
-                : connect(address.options().tls().mode());
+        Connection connection = connect();
         try (var statement = connection.createStatement()) {
             statement.execute(admission + Quorum.SEND_WARNINGS + "; " + PLAN_EACH_TIME);
             connection.setAutoCommit(false);
@@ -176,23 +180,15 @@ public final class Database {
         }
     }
 
-    private Connection preferTls() throws SQLException {
-        try {
-            Connection connection = connect(SslMode.REQUIRE);
-            withoutTls.set(false);
-            return connection;
-        } catch (SQLException e) {
-            boolean declined = "08004".equals(e.getSQLState());
-            if (!declined && !"28000".equals(e.getSQLState())) {
-                throw e;
-            }
-            Connection connection = connect(SslMode.PREFER);
-            withoutTls.set(declined);
-            return connection;
-        }
+    private Connection connect() throws SQLException {
+        var isTlsAccepted = new AtomicBoolean();
+        Connection connection =
+                ScopedValue.where(JdbcTlsFactory.IS_ACCEPTED, isTlsAccepted).call(this::connectDriver);
+        withoutTls.set(address.options().tls().mode() == SslMode.PREFER && !isTlsAccepted.get());
+        return connection;
     }
 
-    private Connection connect(SslMode mode) throws SQLException {
+    private Connection connectDriver() throws SQLException {
         var properties = new Properties();
         properties.setProperty("user", address.user());
         properties.setProperty("password", address.password());
@@ -203,7 +199,7 @@ public final class Database {
                 "connectTimeout", Integer.toString(address.options().connectSeconds()));
         properties.setProperty("channelBinding", address.options().channelBinding());
         JdbcTlsFactory.configure(properties, address.options().tls());
-        properties.setProperty("sslmode", mode.value);
+        properties.setProperty("sslmode", address.options().tls().mode().value);
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + address.host() + ":" + address.port() + "/"
                         + URLEncoder.encode(address.database(), StandardCharsets.UTF_8),
@@ -270,6 +266,7 @@ public final class Database {
 
     /** Closes all pools. Writes that do not end soon are cancelled, because one without a quorum never would. */
     public Future<?> close() {
+        locks.close();
         writers.forEach(WriteConnections::close);
         return cancelUntil(Future.join(pools.stream().map(Pool::close).toList()), CLOSE_ATTEMPTS);
     }

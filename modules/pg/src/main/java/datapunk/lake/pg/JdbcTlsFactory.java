@@ -4,6 +4,7 @@ import io.vertx.pgclient.SslMode;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.postgresql.ssl.WrappedFactory;
 
 /**
@@ -11,8 +12,14 @@ import org.postgresql.ssl.WrappedFactory;
  * The driver creates it by name.
  */
 public final class JdbcTlsFactory extends WrappedFactory {
-    /** Called by the driver with the properties of the connection. */
+    /** Set while the driver connects, if the server accepts TLS. The driver has no other way to tell. */
+    static final ScopedValue<AtomicBoolean> IS_ACCEPTED = ScopedValue.newInstance();
+
+    /** Called by the driver with the properties of the connection, once the server has accepted TLS. */
     public JdbcTlsFactory(Properties properties) throws Exception {
+        if (IS_ACCEPTED.isBound()) {
+            IS_ACCEPTED.get().set(true);
+        }
         var tls = new DatabaseTls(
                 SslMode.of(properties.getProperty("sslmode")),
                 path(properties, "sslrootcert"),

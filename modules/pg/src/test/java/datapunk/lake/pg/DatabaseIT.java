@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +76,26 @@ class DatabaseIT {
             checked.complete(true);
             job.stop();
         }
+    }
+
+    @Test
+    void locksShareAConnectionThatIsReplacedWhenItBreaks() throws SQLException {
+        var database = Database.at(SERVER.url());
+        var other = Database.at(SERVER.url());
+        String holders = "select distinct pid from pg_locks join pg_stat_activity using (pid)"
+                + " where locktype = 'advisory' and datname = current_database()";
+        var first = database.locks().tryLock("first").orElseThrow();
+        database.locks().tryLock("second").orElseThrow().close();
+        assertEquals(Optional.empty(), other.locks().tryLock("first"));
+        other.locks().tryLock("second").orElseThrow().close();
+
+        var third = database.locks().tryLock("third").orElseThrow();
+        assertEquals("1", SERVER.queryText("select count(pg_terminate_backend(pid, 60000)) from (" + holders + ") h"));
+        database.locks().tryLock("third").orElseThrow().close();
+        assertThrows(SQLException.class, first::close);
+        assertThrows(SQLException.class, third::close);
+        database.close();
+        other.close();
     }
 
     @Test

@@ -1,13 +1,11 @@
 package datapunk.lake.pg.job;
 
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
+import datapunk.lake.pg.SessionLocks;
 import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.pg.Statements;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -97,15 +95,11 @@ public final class Job {
             running = true;
             requested = false;
         }
-        try (Connection lock = database.open();
-                var statement = lock.createStatement()) {
-            // An open transaction would hold back vacuum in the whole database for as long as the work takes.
-            lock.setAutoCommit(true);
-            if (Statements.inline(lock).returnsRow("select where pg_try_advisory_lock(?)", Hash64.of(name))) {
-                try {
+        try {
+            Optional<SessionLocks.Lock> lock = database.locks().tryLock(name);
+            if (lock.isPresent()) {
+                try (var _ = lock.get()) {
                     work.run();
-                } finally { // a connection pooler keeps the session
-                    statement.execute("select pg_advisory_unlock(" + Hash64.of(name) + ")");
                 }
                 problem = Optional.empty();
                 schedule(IDLE);
