@@ -138,6 +138,9 @@ public final class ServerSearch {
             if (Files.isExecutable(bin.resolve("pg_dump")) && Files.isExecutable(bin.resolve("pg_restore"))) {
                 versionOf(bin.resolve("pg_dump")).ifPresent(version -> found.putIfAbsent(major(version), bin));
             }
+            if (found.containsKey(major)) {
+                break; // No other can fit better, and each costs a process.
+            }
         }
         return found.entrySet().stream()
                 .filter(entry -> entry.getKey() >= major)
