@@ -11,6 +11,7 @@ import datapunk.lake.acceptance.support.GeofenceAccount;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeProgram.CommandResult;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.MemberLake;
 import datapunk.lake.acceptance.support.ShareLink;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.testkit.Await;
@@ -111,6 +112,9 @@ class PlaceNamesIT {
     @Test
     void aShareLinkHasNoStreet() {
         assertTrue(owner.get("/api/places").encode().contains("Church Street"));
+        // The hidden area around the home lies at random, and can cover the whole town.
+        JsonObject zone = owner.get("/api/privacy-zones").getJsonArray("zones").getJsonObject(0);
+        MemberLake.json(200, owner.send("PATCH", "/api/privacy-zones/" + zone.getString("id"), "{'enabled':false}"));
         ShareLink link = ShareLink.create(owner, "{'from':'2021-05-01'}");
         assertFalse(link.list("stays").isEmpty());
         assertFalse(link.view().encode().contains("Street"), link.view()::encode);
