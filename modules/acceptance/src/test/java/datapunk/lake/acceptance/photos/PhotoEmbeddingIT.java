@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,7 +163,7 @@ class PhotoEmbeddingIT {
     void aKillLosesNothingAndARestoreRecomputesNothing() throws Exception {
         Path data = folder.resolve("data");
         TinyPhotoModel.install(data);
-        TestDatabase first = TestServers.database();
+        TestDatabase first = LakeUnderTest.newDatabase();
         try (var program = createProgram(data, first)) {
             var killed = program.up();
             LakeUnderTest.awaitEnd(
@@ -171,10 +172,11 @@ class PhotoEmbeddingIT {
                             .startImport(List.of(ColouredPhotos.createLibrary().write(folder.resolve("a.zip")))));
             killed.process().destroyForcibly().waitFor();
 
-            var restarted = program.up();
-            Await.until("all are embedded", () -> readStatus(restarted.client()).equals(List.of("on", 6, 0)));
-            assertEquals(0, program.run("backup").code());
-            restarted.process().destroyForcibly().waitFor();
+            try (var restarted = start(data, first)) {
+                Await.until(
+                        "all are embedded", () -> readStatus(restarted.client).equals(List.of("on", 6, 0)));
+                assertEquals(0, program.run("backup").code());
+            }
         }
         TestDatabase second = TestServers.database();
         try (var program = createProgram(data, second)) {
@@ -187,14 +189,20 @@ class PhotoEmbeddingIT {
                                             .getFirst()
                                             .name())
                             .code());
-            String rows = second.queryText(ROWS);
-            LakeClient client = program.up().client();
+        }
+        String rows = second.queryText(ROWS);
+        try (var restored = start(data, second)) {
+            LakeClient client = restored.client;
             Await.until(
                     "nothing is pending",
                     () -> new SearchClient(client).status().getLong("pending") == 0);
             assertEquals(Set.of("sea.jpg", "sky.jpg"), findBlue(client));
             assertEquals(rows, second.queryText(ROWS));
         }
+    }
+
+    private static LakeUnderTest start(Path data, TestDatabase database) {
+        return LakeUnderTest.withSettings(database, data, Map.of("LAKE_SEARCH_MEANING", "true"));
     }
 
     private static LakeProgram createProgram(Path data, TestDatabase database) {

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.FSDirectory;
@@ -34,7 +35,7 @@ class SearchRecoveryIT {
     @Test
     void textThatIsNoLongerInTheDatabaseLeavesResultsFilesAndEmbeddings() throws Exception {
         Path data = folder.resolve("data");
-        TestDatabase first = TestServers.database();
+        TestDatabase first = LakeUnderTest.newDatabase();
         try (var program = program(data, first)) {
             var killed = program.up();
             load(killed.client(), "tulips");
@@ -43,12 +44,14 @@ class SearchRecoveryIT {
             killed.client().undo(undone);
             killed.process().destroyForcibly().waitFor();
 
-            var restarted = program.up();
-            assertOnlyTulips(restarted.client(), data, first, "zygomycosis");
-            assertEquals(0, program.run("backup").code());
-            load(restarted.client(), "quokka");
-            restarted.process().destroyForcibly().waitFor();
+            try (var restarted = start(data, first)) {
+                assertOnlyTulips(restarted.client, data, first, "zygomycosis");
+                assertEquals(0, program.run("backup").code());
+                load(restarted.client, "quokka");
+            }
         }
+        assertTrue(isInFiles(data, "quokka"));
+
         TestDatabase second = TestServers.database();
         try (var program = program(data, second)) {
             String backup = new BackupFolder(data.resolve("backups"))
@@ -56,9 +59,15 @@ class SearchRecoveryIT {
                     .getFirst()
                     .name();
             assertEquals(0, program.run("restore", backup).code());
-            assertEquals("1", second.queryText("select count(*) from embedding"));
-            assertOnlyTulips(program.up().client(), data, second, "quokka");
         }
+        assertEquals("1", second.queryText("select count(*) from embedding"));
+        try (var restored = start(data, second)) {
+            assertOnlyTulips(restored.client, data, second, "quokka");
+        }
+    }
+
+    private static LakeUnderTest start(Path data, TestDatabase database) {
+        return LakeUnderTest.withSettings(database, data, Map.of("LAKE_SEARCH_MEANING", "true"));
     }
 
     private static LakeProgram program(Path data, TestDatabase database) {

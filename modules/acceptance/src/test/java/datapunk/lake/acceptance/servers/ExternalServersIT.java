@@ -171,7 +171,8 @@ class ExternalServersIT {
     @Test
     void withoutPgDumpTheStartHealthAndTheDoctorSaySo() {
         try (var program = new LakeProgram(
-                                folder.resolve("bare"), TestServers.database().url())
+                                folder.resolve("bare"),
+                                LakeUnderTest.newDatabase().url())
                         .withVariable("LAKE_PG_BIN", folder.toString());
                 var lake = program.up()) {
             assertTrue(LakeProgram.text(lake.output()).contains("Backups are unavailable."));

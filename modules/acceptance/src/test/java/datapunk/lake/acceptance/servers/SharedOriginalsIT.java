@@ -117,27 +117,14 @@ class SharedOriginalsIT {
     }
 
     @Test
-    void anotherHostExportsAnUpload() throws Exception {
-        try (var one = host("one");
-                var two = host("two")) {
-            new LakeHttp(one).upload(new LakeHttp.Upload(records));
-            var export = ExportedZip.download(two, "?originals=true", folder.resolve("export.zip"));
-            assertEquals(
-                    hash,
-                    new Sha256()
-                            .add(export.entries().get("lake-originals/uploads/Records.json"))
-                            .hex());
-        }
-    }
-
-    @Test
-    void anotherHostShowsThePhotosOfAnUpload() throws Exception {
+    void anotherHostShowsAndExportsWhatWasUploaded() throws Exception {
         byte[] zipped = TestPhoto.at("2020-03-01T12:00:00Z").bytes();
         byte[] packed = TestPhoto.at("2020-03-02T12:00:00Z").bytes();
         byte[] archive = MediaLake.zip(
                 ZipEntry.DEFLATED, Map.of("a.tgz", MediaLake.tgz(Map.of("packed.jpg", packed)), "zipped.jpg", zipped));
         try (var first = host("a")) {
-            new LakeHttp(first).upload(new LakeHttp.Upload(Files.write(folder.resolve("photos.zip"), archive)));
+            new LakeHttp(first)
+                    .upload(new Upload(records), new Upload(Files.write(folder.resolve("photos.zip"), archive)));
             first.settle();
         }
         try (var second = host("b")) {
@@ -145,7 +132,9 @@ class SharedOriginalsIT {
             assertArrayEquals(zipped, media.bytes(media.url("media", "zipped.jpg") + "/original"));
             assertArrayEquals(packed, media.bytes(media.url("media", "packed.jpg") + "/original"));
             assertEquals(640, media.width(media.url("media", "zipped.jpg"), 1024));
-            assertEquals(2, stored().size(), "the upload and one copy");
+            assertEquals(3, stored().size(), "the uploads and one copy");
+            var export = ExportedZip.download(second, "?originals=true", folder.resolve("export.zip"));
+            assertArrayEquals(Files.readAllBytes(records), export.entries().get("lake-originals/uploads/Records.json"));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.Takeout;
+import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
@@ -57,20 +58,20 @@ class CompatibilityIT {
         var recorded = new RecordedRelease(release);
         token = recorded.readCredential("token");
         TestDatabase database = TestServers.database();
-        try (var program = new LakeProgram(folder.resolve("data"), database.url())
-                .withVariable("LAKE_REDIS_URL", TestServers.redisUrl())) {
+        Path data = folder.resolve("data");
+        try (var program =
+                new LakeProgram(data, database.url()).withVariable("LAKE_REDIS_URL", TestServers.redisUrl())) {
             var restored =
                     program.run("restore", copy(release.resolve("backup")).toString());
             assertEquals(0, restored.code(), restored::toString);
-            try (var lake = program.up()) {
-                url = lake.runningProcess().url();
-                assertEquals(List.of(), changedResponses(release));
-                uploadDeletionAndDeviceKeyStillWork(lake, recorded.readCredential("key"));
-                if (recorded.hasExport()) {
-                    RecordedRelease.checkRemovedMessages(
-                            url, lake.runningProcess().key(), folder);
-                    assertEquals(404, recorded.openShareLink(url).statusCode(), "A restore revokes all share links.");
-                }
+        }
+        try (var lake = LakeUnderTest.with(database, TestServers.redisUrl(), data)) {
+            url = URI.create(lake.url());
+            assertEquals(List.of(), changedResponses(release));
+            uploadDeletionAndDeviceKeyStillWork(lake.client, recorded.readCredential("key"));
+            if (recorded.hasExport()) {
+                RecordedRelease.checkRemovedMessages(url, lake.localKey(), folder);
+                assertEquals(404, recorded.openShareLink(url).statusCode(), "A restore revokes all share links.");
             }
         }
     }
@@ -163,9 +164,9 @@ class CompatibilityIT {
         }
     }
 
-    private void uploadDeletionAndDeviceKeyStillWork(LakeProgram.ServingLake lake, String deviceKey)
+    private void uploadDeletionAndDeviceKeyStillWork(LakeClient client, String deviceKey)
             throws IOException, InterruptedException {
-        var client = lake.client();
+
         long fixes = client.summary().getLong("fixes");
         JsonObject upload = client.imports().getJsonObject(0);
         assertEquals(
