@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -22,6 +25,11 @@ record Operation(String name, String access) {
 
     /** All operations, in the order of the document. */
     static final List<Operation> ALL = read();
+
+    private static final Pattern QUERY = Pattern.compile("\\?.*");
+    private static final Pattern PARAMETER = Pattern.compile("\\{[^}]*}");
+    private static final Map<String, Operation> BY_SHAPE =
+            ALL.stream().collect(Collectors.toMap(one -> shape(one.name), one -> one, (first, _) -> first));
 
     private static List<Operation> read() {
         try (InputStream yaml = Operation.class.getResourceAsStream("/datapunk/lake/web/openapi.yaml")) {
@@ -43,9 +51,7 @@ record Operation(String name, String access) {
 
     /** The operation that a request calls. */
     static Operation of(Request request) {
-        return ALL.stream()
-                .filter(operation -> operation.isCalledBy(request))
-                .findFirst()
+        return Optional.ofNullable(BY_SHAPE.get(shape(request.line())))
                 .orElseThrow(() -> new AssertionError("openapi.yaml has no operation for " + request.line()));
     }
 
@@ -55,7 +61,7 @@ record Operation(String name, String access) {
     }
 
     private static String shape(String line) {
-        return line.replaceFirst("\\?.*", "").replaceAll("\\{[^}]*}", "{}");
+        return PARAMETER.matcher(QUERY.matcher(line).replaceFirst("")).replaceAll("{}");
     }
 
     /** Whether every member is refused. */
