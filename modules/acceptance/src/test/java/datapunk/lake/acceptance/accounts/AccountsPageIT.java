@@ -86,36 +86,34 @@ class AccountsPageIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    void aMemberIsDeletedOnceTheNameIsTyped() {
-        try (var client = lake.newClient();
-                BrowserSession session = openAsAdministrator(Screen.PHONE)) {
-            new AccountClient(client).add("Cleo", Duration.ofHours(1));
-            session.go("#/accounts").button("Delete: Cleo").click();
-            session.awaitText("0 points and 0 measurements");
-            session.page.getByLabel("Type the member’s name").fill("Cle");
-            session.page.keyboard().press("Enter");
-            assertTrue(session.byTestId("confirm").isDisabled());
-            session.checkPage("accounts-delete-phone");
-            session.page.keyboard().type("o");
-            session.page.keyboard().press("Enter");
+    private void deleteOnceTheNameIsTyped(BrowserSession session) {
+        session.button("Delete: Cleo").click();
+        session.awaitText("0 points and 0 measurements");
+        session.page.getByLabel("Type the member’s name").fill("Cle");
+        session.page.keyboard().press("Enter");
+        assertTrue(session.byTestId("confirm").isDisabled());
+        session.checkPage("accounts-delete-phone");
+        session.page.keyboard().type("o");
+        session.page.keyboard().press("Enter");
 
-            Locator row = session.byTestId("account").filter(new Locator.FilterOptions().setHasText("Cleo"));
-            session.awaitText("Cleo is being deleted.");
-            lake.database().execute("update account set deleted = deleted - interval '10 seconds'");
-            row.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
-        }
+        Locator row = session.byTestId("account").filter(new Locator.FilterOptions().setHasText("Cleo"));
+        session.awaitText("Cleo is being deleted.");
+        lake.database().execute("update account set deleted = deleted - interval '10 seconds'");
+        row.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
 
     @Test
-    void aMemberSeesNoSystemPages() {
+    void aMemberIsDeletedOnAPhoneAndAnotherSeesNoSystemPages() {
         try (var client = lake.newClient();
                 BrowserSession session = openAsAdministrator(Screen.PHONE)) {
             String link = new AccountClient(client)
                     .add("Ben", Duration.ofHours(1))
                     .getJsonObject("invitation")
                     .getString("code");
+            new AccountClient(client).add("Cleo", Duration.ofHours(1));
             session.go("#/accounts").checkPage("accounts-phone");
+            deleteOnceTheNameIsTyped(session);
+
             session.page.navigate(lake.url() + "/#invitation=" + link);
             session.awaitText("This browser is signed in as owner.");
             session.button("Accept invitation").click();
@@ -126,14 +124,13 @@ class AccountsPageIT extends BrowserTestCase {
             // Any request for an administrator's route would fail the test with its status.
             session.go("#/settings/account").awaitText("Your account");
             session.checkPage("settings-member-phone");
-            for (String page :
-                    List.of("status", "accounts", "alerts", "pipeline", "traces", "indexes", "cache", "cluster")) {
-                session.go("#/settings/account").awaitText("Your account");
-                session.byTestId("menu-more").click();
-                session.page.locator("nav.tabs").getByText("Sign out").waitFor();
-                assertEquals(0, session.page.locator("a[href='#/" + page + "']").count(), page);
-                session.go("#/" + page).awaitText("Only the administrator can open this page.");
-            }
+            List<String> pages =
+                    List.of("status", "accounts", "alerts", "pipeline", "traces", "indexes", "cache", "cluster");
+            session.byTestId("menu-more").click();
+            session.page.locator("nav.tabs").getByText("Sign out").waitFor();
+            pages.forEach(page -> assertEquals(
+                    0, session.page.locator("a[href='#/" + page + "']").count(), page));
+            pages.forEach(page -> session.go("#/" + page).awaitText("Only the administrator can open this page."));
         }
     }
 }

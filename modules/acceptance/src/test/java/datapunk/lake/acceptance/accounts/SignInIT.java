@@ -24,53 +24,51 @@ class SignInIT extends BrowserTestCase {
     }
 
     @Test
-    void aFirstVisitNeedsTheTokenAndAWrongOneIsRefused() {
+    void aFirstVisitIsExplainedOnEveryScreenAndNeedsTheRightToken() {
         try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
-            session.go("");
-            session.page.getByLabel("Access token").fill("not-the-token");
-            session.button("Sign in").click();
-            session.awaitText("Invalid access token");
-            session.page.getByLabel("Access token").fill(lake.token());
-            session.button("Sign in").click();
-            session.byTestId("empty").waitFor();
-            String stored = (String) session.page.evaluate(STORED);
-            assertFalse(stored.contains(lake.token()), "the browser keeps a session, not the token");
-            assertEquals(List.of(), session.page.context().cookies(), "other ports would get a cookie too");
-            session.page.reload();
-            session.byTestId("empty").waitFor();
+            assertHintNamesTheCommandWithoutItsFolders(session);
+            for (Screen screen : List.of(Screen.PHONE, Screen.PHONE.dark(), Screen.DESKTOP.light(), Screen.DESKTOP)) {
+                session.showOn(screen).checkPage("sign-in-" + screen.width() + "-" + screen.scheme());
+            }
+            signInAfterAWrongToken(session);
         }
     }
 
+    private void signInAfterAWrongToken(BrowserSession session) {
+
+        session.page.getByLabel("Access token").fill("not-the-token");
+        session.button("Sign in").click();
+        session.awaitText("Invalid access token");
+        session.page.getByLabel("Access token").fill(lake.token());
+        session.button("Sign in").click();
+        session.byTestId("empty").waitFor();
+        String stored = (String) session.page.evaluate(STORED);
+        assertFalse(stored.contains(lake.token()), "the browser keeps a session, not the token");
+        assertEquals(List.of(), session.page.context().cookies(), "other ports would get a cookie too");
+        session.page.reload();
+        session.byTestId("empty").waitFor();
+    }
+
     @Test
-    void aLinkOpensTheLakeOnceAndItsCodeLeavesTheAddress() {
+    void aLinkOpensOnlyTheFirstBrowserAndItsCodeLeavesTheAddress() {
         String link = lake.link();
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.page.navigate(link);
             session.byTestId("empty").waitFor();
             assertFalse(session.page.url().contains("code="), session.page::url);
+
             session.page.navigate("about:blank");
-            session.page.navigate(lake.url());
+            session.expecting(REFUSED).page.navigate(link);
             session.byTestId("empty").waitFor();
         }
-        for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession other = open(screen).expecting(REFUSED)) {
-                other.page.navigate(link);
-                other.awaitText("This sign-in link is no longer valid");
-                assertFalse(other.page.url().contains("code="), other.page::url);
+        try (BrowserSession other = open(Screen.PHONE).expecting(REFUSED)) {
+            other.page.navigate(link);
+            other.page.getByLabel("Access token").waitFor();
+            for (Screen screen : List.of(Screen.PHONE, Screen.PHONE.dark(), Screen.DESKTOP, Screen.DESKTOP.light())) {
+                other.showOn(screen).awaitText("This sign-in link is no longer valid");
                 other.screenshot("link-used-" + screen.width() + "-" + screen.scheme());
             }
-        }
-    }
-
-    @Test
-    void aUsedLinkStillOpensTheBrowserThatHasASession() {
-        String link = lake.link();
-        try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
-            session.page.navigate(link);
-            session.byTestId("empty").waitFor();
-            session.page.navigate("about:blank");
-            session.page.navigate(link);
-            session.byTestId("empty").waitFor();
+            assertFalse(other.page.url().contains("code="), other.page::url);
         }
     }
 
@@ -101,26 +99,14 @@ class SignInIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    void theHintNamesTheCommandOfTheServerWithoutItsFolders() {
+    private static void assertHintNamesTheCommandWithoutItsFolders(BrowserSession session) {
         String before = CommandName.typed();
         System.setProperty(CommandName.PROPERTY, "java -jar /home/nora/lake.jar");
-        try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
+        try {
             session.go("").awaitText("run java -jar lake.jar link on the server");
             assertFalse(session.page.content().contains("nora"));
         } finally {
             System.setProperty(CommandName.PROPERTY, before);
-        }
-    }
-
-    @Test
-    void theSignInIsAccessibleInBothThemes() {
-        for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession session = open(screen).expecting(REFUSED)) {
-                session.go("").assertAccessible();
-                session.screenshot("sign-in-" + screen.width() + "-" + screen.scheme());
-                assertEquals(0, session.number("() => document.documentElement.scrollWidth - innerWidth"));
-            }
         }
     }
 }

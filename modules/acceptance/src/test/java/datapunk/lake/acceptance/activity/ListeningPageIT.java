@@ -72,8 +72,18 @@ class ListeningPageIT extends BrowserTestCase {
     }
 
     @Test
-    void aDayHasSessionsThatOpenSeparately() {
-        BrowserSession session = open(Screen.PHONE).go("#/day/2019-04-22");
+    void playsAppearOnEveryPageAndFollowTheChosenProfile() {
+        BrowserSession session = open(Screen.DESKTOP);
+        assertYearAndTripHaveTheirOwnTopArtists(session);
+        session.showOn(Screen.PHONE);
+        openOneSessionOfADay(session);
+        narrowMusicToAYearAndAnArtist(session);
+        searchForWhatWasPlayedInJapan(session);
+        chooseNetflixProfile(session);
+    }
+
+    private static void openOneSessionOfADay(BrowserSession session) {
+        session.go("#/day/2019-04-22");
         assertThat(session.page.getByTestId("folded"))
                 .containsText(
                         new String[] {"9 plays in 48 min: Perfume, <b>Cornelius</b>", "2 plays in 8 min: Perfume"});
@@ -84,9 +94,8 @@ class ListeningPageIT extends BrowserTestCase {
         session.checkPage("listening-day");
     }
 
-    @Test
-    void aYearAndATripHaveTheirOwnTopArtists() {
-        BrowserSession session = open(Screen.DESKTOP).go("#/years/2019");
+    private static void assertYearAndTripHaveTheirOwnTopArtists(BrowserSession session) {
+        session.go("#/years/2019");
         assertThat(artists(session)).hasText(new String[] {"Nena", "Perfume", "<b>Cornelius</b>"});
         session.button("Show more").click();
         assertThat(session.byTestId("top-tracks").locator("li")).hasCount(18);
@@ -99,9 +108,8 @@ class ListeningPageIT extends BrowserTestCase {
         session.awaitText("9 results");
     }
 
-    @Test
-    void theMusicPageNarrowsToAYearAndAnArtistAndLeadsToTheDay() {
-        BrowserSession session = open(Screen.PHONE).go("#/browse/music");
+    private static void narrowMusicToAYearAndAnArtist(BrowserSession session) {
+        session.go("#/browse/music");
         assertThat(session.byTestId("topic-total")).hasText("21 plays");
         assertThat(session.byTestId("page-tabs").locator("a")).hasText(new String[] {"Music", "Films and videos"});
         session.checkPage("browse-music");
@@ -115,9 +123,8 @@ class ListeningPageIT extends BrowserTestCase {
         session.go("#/browse/posts").awaitText("There is nothing here yet.");
     }
 
-    @Test
-    void searchShowsWhatWasPlayedInJapan() {
-        BrowserSession session = open(Screen.PHONE).go("#/search");
+    private static void searchForWhatWasPlayedInJapan(BrowserSession session) {
+        session.go("#/search");
         session.page.locator("input[type=search]:visible").fill("What did I listen to in Japan?");
         assertThat(session.byTestId("answer-rows").locator("li"))
                 .containsText(new String[] {"Perfume", "<b>Cornelius</b>"});
@@ -127,9 +134,8 @@ class ListeningPageIT extends BrowserTestCase {
         session.checkPage("listening-search");
     }
 
-    @Test
-    void theUserChoosesTheirNetflixProfile() {
-        BrowserSession session = open(Screen.PHONE).go("#/day/2019-04-23");
+    private static void chooseNetflixProfile(BrowserSession session) {
+        session.go("#/day/2019-04-23");
         assertThat(session.byTestId("profile-question")).isVisible();
         session.checkPage("profile-question");
         session.byTestId("profile-question").getByText("Ada").click();

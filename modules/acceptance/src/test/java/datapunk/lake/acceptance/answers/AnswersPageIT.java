@@ -67,8 +67,24 @@ class AnswersPageIT extends BrowserTestCase {
     }
 
     @Test
-    void searchAnswersQuestionsAndOffersCandidates() {
-        BrowserSession session = open(Screen.PHONE).go("#/search");
+    void searchAnswersCorrectsAndOffersChoicesOnAPhone() {
+        BrowserSession session = open(Screen.PHONE);
+        askAndChooseACandidate(session);
+        askWithMistakes(session);
+        chooseAnAnchor(session);
+        awaitLateAnswer(session);
+    }
+
+    @Test
+    void comparisonsAndListsAreShownAndFailuresExplained() throws IOException {
+        BrowserSession session = open(Screen.DESKTOP);
+        compareSidesAndNameTitles(session);
+        listDaysPerCountryAndVisits(session);
+        awaitLateQuestionAndSeeFailures(session.showOn(Screen.PHONE).expecting("500"));
+    }
+
+    private static void askAndChooseACandidate(BrowserSession session) {
+        session.go("#/search");
         Locator field = session.page.locator("input[type=search]:visible");
         Locator sentence = session.page.getByTestId("answer-sentence");
         assertThat(session.byTestId("suggested-questions")).isVisible();
@@ -92,21 +108,22 @@ class AnswersPageIT extends BrowserTestCase {
         field.fill("how many steps in 2019");
         assertThat(sentence).containsText("There is no data");
         assertThat(results).hasCount(1);
+    }
 
-        session.page.route("**/api/search?*", route -> {
+    private static void awaitLateAnswer(BrowserSession session) {
+        session.go("#/search").page.route("**/api/search?*", route -> {
             var body = new JsonObject(route.fetch().text());
             JsonObject question = JsonObject.of("operation", "count", "subject", "countries");
             body.put("unanswered", JsonObject.of("reason", "late", "interpretation", question))
                     .remove("answer");
             route.fulfill(new Route.FulfillOptions().setBody(body.encode()));
         });
-        field.fill("how many countries");
-        assertThat(sentence).hasText("You visited 2 countries.");
+        session.page.locator("input[type=search]:visible").fill("how many countries");
+        assertThat(session.page.getByTestId("answer-sentence")).hasText("You visited 2 countries.");
     }
 
-    @Test
-    void searchWaitsForAQuestionThatWasNotReadInTimeAndShowsFailures() {
-        BrowserSession session = open(Screen.PHONE).expecting("500").go("#/search");
+    private static void awaitLateQuestionAndSeeFailures(BrowserSession session) {
+        session.go("#/search");
         Locator field = session.page.locator("input[type=search]:visible");
         session.page.route("**/api/search?*", route -> {
             var body = new JsonObject(route.fetch().text());
@@ -126,9 +143,8 @@ class AnswersPageIT extends BrowserTestCase {
         assertThat(session.byTestId("quotes-problem")).isVisible();
     }
 
-    @Test
-    void searchOffersAChoiceOfAnchorsAndNamesTheChosenOne() {
-        BrowserSession session = open(Screen.PHONE).go("#/search");
+    private static void chooseAnAnchor(BrowserSession session) {
+        session.go("#/search");
         Locator sentence = session.page.getByTestId("answer-sentence");
         session.page.locator("input[type=search]:visible").fill("how many films did I watch after my episode of Dark");
         assertThat(sentence).hasText("Which one do you mean?");
@@ -144,9 +160,8 @@ class AnswersPageIT extends BrowserTestCase {
         session.page.waitForURL("**/day/2019-04-13?entry=*");
     }
 
-    @Test
-    void searchComparesSidesAndNamesTitles() throws IOException {
-        BrowserSession session = open(Screen.DESKTOP).go("#/search");
+    private static void compareSidesAndNameTitles(BrowserSession session) throws IOException {
+        session.go("#/search");
         Locator field = session.page.locator("input[type=search]:visible");
         Locator sentence = session.page.getByTestId("answer-sentence");
         Locator rows = session.page.getByTestId("answer-rows").locator("a");
@@ -167,9 +182,8 @@ class AnswersPageIT extends BrowserTestCase {
         session.page.waitForURL("**/day/2019-04-15?entry=*");
     }
 
-    @Test
-    void searchShowsCorrectionsAndSuggestsAnotherQuestion() {
-        BrowserSession session = open(Screen.PHONE).go("#/search");
+    private static void askWithMistakes(BrowserSession session) {
+        session.go("#/search");
         Locator field = session.page.locator("input[type=search]:visible");
         Locator card = session.page.getByTestId("not-understood");
         field.fill("how many countires did I visit");
@@ -185,9 +199,8 @@ class AnswersPageIT extends BrowserTestCase {
         assertThat(card).hasCount(0);
     }
 
-    @Test
-    void pagesListDaysPerCountryAndTheVisitsOfAPlace() throws IOException {
-        BrowserSession session = open(Screen.DESKTOP).go("#/life");
+    private static void listDaysPerCountryAndVisits(BrowserSession session) throws IOException {
+        session.go("#/life");
         Locator rows = session.page.getByTestId("answer-rows").locator("a");
         session.page.locator("h1 a").click();
         assertThat(rows).hasText(new String[] {"Germany 12 days", "Czechia 3 days"});

@@ -62,22 +62,29 @@ class DocumentsPageIT extends BrowserTestCase {
     }
 
     @Test
-    void aResultOpensItsPageAndLeadsToTheEmail() throws IOException {
+    void documentsAreFoundEditedAndFiltered() throws IOException {
         try (BrowserSession session = open(Screen.DESKTOP)) {
-            assertThat(session.go("#/search?find=berth").byTestId("found-in")).hasText("ticket.pdf · Page 2");
-            session.byTestId("find").click();
-            assertThat(session.page.getByAltText("Page 2")).hasJSProperty("naturalHeight", 2048);
-            session.checkPage("document-viewer");
-            session.page.keyboard().press("ArrowLeft");
-            session.byTestId("document-viewer").getByText("Text").click();
-            assertThat(session.byTestId("document-page")).hasText("Night train");
-            session.byTestId("document-origin").click();
-            session.byTestId("open-document").click();
-            Download saved = session.page.waitForDownload(() ->
-                    session.byTestId("document-viewer").getByLabel("Download").click());
-            assertEquals("ticket.pdf", saved.suggestedFilename());
-            assertArrayEquals(TICKET, Files.readAllBytes(saved.path()));
+            followAResultToItsPageAndEmail(session);
+            session.showOn(Screen.PHONE);
+            editAndUndoWithTheKeyboard(session);
+            filterTheGridAndSeeMarkupAsText(session);
         }
+    }
+
+    private static void followAResultToItsPageAndEmail(BrowserSession session) throws IOException {
+        assertThat(session.go("#/search?find=berth").byTestId("found-in")).hasText("ticket.pdf · Page 2");
+        session.byTestId("find").click();
+        assertThat(session.page.getByAltText("Page 2")).hasJSProperty("naturalHeight", 2048);
+        session.checkPage("document-viewer");
+        session.page.keyboard().press("ArrowLeft");
+        session.byTestId("document-viewer").getByText("Text").click();
+        assertThat(session.byTestId("document-page")).hasText("Night train");
+        session.byTestId("document-origin").click();
+        session.byTestId("open-document").click();
+        Download saved = session.page.waitForDownload(
+                () -> session.byTestId("document-viewer").getByLabel("Download").click());
+        assertEquals("ticket.pdf", saved.suggestedFilename());
+        assertArrayEquals(TICKET, Files.readAllBytes(saved.path()));
     }
 
     @Test
@@ -99,72 +106,65 @@ class DocumentsPageIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    void theTitleAndDateAreEditedAndUndoneWithTheKeyboard() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/documents?source=email").byTestId("document").click();
-            Locator viewer = session.byTestId("document-viewer");
-            Locator suggestion = session.byTestId("use-suggested-date");
-            assertThat(suggestion).containsText("2019");
-            session.screenshot("document-suggestion");
-            suggestion.press("Enter");
-            assertThat(session.byTestId("document-facts")).containsText("May");
-            assertThat(viewer.getByLabel("Edit title and date")).isFocused();
-            session.page.keyboard().press("Enter");
-            assertThat(session.byTestId("document-date")).hasValue("2019-05-09");
-            session.page.keyboard().type(MARKUP);
-            session.checkPage("document-edit");
-            session.page.keyboard().press("Enter");
-            assertThat(viewer.locator("h2").first()).hasText(MARKUP);
-            assertThat(session.byTestId("document").locator("b")).hasText(MARKUP);
-            session.screenshot("document-edited");
+    private static void editAndUndoWithTheKeyboard(BrowserSession session) {
+        session.go("#/documents?source=email").byTestId("document").click();
+        Locator viewer = session.byTestId("document-viewer");
+        Locator suggestion = session.byTestId("use-suggested-date");
+        assertThat(suggestion).containsText("2019");
+        session.screenshot("document-suggestion");
+        suggestion.press("Enter");
+        assertThat(session.byTestId("document-facts")).containsText("May");
+        assertThat(viewer.getByLabel("Edit title and date")).isFocused();
+        session.page.keyboard().press("Enter");
+        assertThat(session.byTestId("document-date")).hasValue("2019-05-09");
+        session.page.keyboard().type(MARKUP);
+        session.checkPage("document-edit");
+        session.page.keyboard().press("Enter");
+        assertThat(viewer.locator("h2").first()).hasText(MARKUP);
+        assertThat(session.byTestId("document").locator("b")).hasText(MARKUP);
+        session.screenshot("document-edited");
 
-            session.page.keyboard().press("Control+z");
-            assertThat(viewer.locator("h2")).hasText("ticket.pdf");
-            session.page.keyboard().press("Control+z");
-            assertThat(suggestion).isVisible();
-        }
+        session.page.keyboard().press("Control+z");
+        assertThat(viewer.locator("h2")).hasText("ticket.pdf");
+        session.page.keyboard().press("Control+z");
+        assertThat(suggestion).isVisible();
     }
 
-    @Test
-    void theGridFiltersAndShowsMarkupAsText() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            List<String> requests = new ArrayList<>();
-            session.page.onRequest(request -> requests.add(request.url()));
-            Locator tiles = session.go("#/documents").page.getByTestId("document");
-            assertThat(tiles.locator("img")).hasCount(3);
-            session.checkPage("documents");
-            session.byTestId("documents-type").selectOption("text");
-            assertThat(tiles).hasCount(1);
-            tiles.click();
-            assertThat(session.byTestId("document-viewer").locator("h2")).hasText(MARKUP + ".txt");
-            assertThat(session.byTestId("document-page")).containsText(MARKUP);
-            assertEquals(0, session.number("() => window.ran ?? 0"));
-            assertEquals(
-                    List.of(),
-                    requests.stream().filter(url -> url.contains("beacon")).toList());
-            session.byTestId("hide-item").click();
-            session.awaitText("No documents match");
-            assertEquals("#/documents?type=text", session.hash());
+    private static void filterTheGridAndSeeMarkupAsText(BrowserSession session) {
+        List<String> requests = new ArrayList<>();
+        session.page.onRequest(request -> requests.add(request.url()));
+        Locator tiles = session.go("#/documents").page.getByTestId("document");
+        assertThat(tiles.locator("img")).hasCount(3);
+        session.checkPage("documents");
+        session.byTestId("documents-type").selectOption("text");
+        assertThat(tiles).hasCount(1);
+        tiles.click();
+        assertThat(session.byTestId("document-viewer").locator("h2")).hasText(MARKUP + ".txt");
+        assertThat(session.byTestId("document-page")).containsText(MARKUP);
+        assertEquals(0, session.number("() => window.ran ?? 0"));
+        assertEquals(
+                List.of(),
+                requests.stream().filter(url -> url.contains("beacon")).toList());
+        session.byTestId("hide-item").click();
+        session.awaitText("No documents match");
+        assertEquals("#/documents?type=text", session.hash());
 
-            session.go("#/documents?source=chat").byTestId("document").click();
-            session.byTestId("document-origin").click();
-            session.byTestId("open-document").click();
-            assertThat(session.page.getByAltText("Page 1")).isVisible();
-            session.page.keyboard().press("Escape");
-            session.awaitTrue("() => !location.hash.includes('document=')");
-            assertThat(session.byTestId("open-document")).isFocused();
+        session.go("#/documents?source=chat").byTestId("document").click();
+        session.byTestId("document-origin").click();
+        session.byTestId("open-document").click();
+        assertThat(session.page.getByAltText("Page 1")).isVisible();
+        session.page.keyboard().press("Escape");
+        session.awaitTrue("() => !location.hash.includes('document=')");
+        assertThat(session.byTestId("open-document")).isFocused();
 
-            session.go("#/documents").awaitText("scan.pdf").click();
-            session.checkPage("document-scan");
-            session.awaitText("Open Settings").click();
-            assertThat(session.byTestId("ocr")).isInViewport();
+        session.go("#/documents").awaitText("scan.pdf").click();
+        session.checkPage("document-scan");
+        session.awaitText("Open Settings").click();
+        assertThat(session.byTestId("ocr")).isInViewport();
 
-            session.go("#/documents").awaitText("scan.pdf").click();
-            session.awaitText("Recognise now").press("Enter");
-            session.awaitText("This document contains no text");
-            assertThat(session.page.getByLabel("Recognise the text of all pages"))
-                    .hasCount(0);
-        }
+        session.go("#/documents").awaitText("scan.pdf").click();
+        session.awaitText("Recognise now").press("Enter");
+        session.awaitText("This document contains no text");
+        assertThat(session.page.getByLabel("Recognise the text of all pages")).hasCount(0);
     }
 }

@@ -52,46 +52,44 @@ class NotesPageIT extends BrowserTestCase {
     }
 
     @Test
-    void aChecklistIsAListAmongTheNotesAndOnItsDay() {
+    void notesAndAppointmentsAreListedAndOpened() {
         try (BrowserSession session = open(Screen.PHONE)) {
-            Locator items = session.go("#/browse/notes").byTestId("checklist").locator("li");
-            assertThat(items).hasText(new String[] {"milk", "tea & cake"});
-            assertThat(items.last().getByLabel("Not done")).isVisible();
-            session.checkPage("notes");
-            items.first().click();
-            assertThat(session.byTestId("entry-card").locator("li")).hasText(new String[] {"milk", "tea & cake"});
+            assertAppointmentsAheadComeFirst(session);
+            openAChecklistOnItsDay(session);
+            openTheAttachmentsOfANote(session.showOn(Screen.DESKTOP));
         }
     }
 
-    @Test
-    void appointmentsHaveTimesAndThoseAheadComeFirst() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            Locator ahead =
-                    session.go("#/browse/appointments").byTestId("ahead").locator("li");
-            assertThat(ahead).containsText(new String[] {"14 Jan 2026, 19:00", "21 Jan 2026, 19:00"});
-            Locator past = session.page.getByTestId("topic-record");
-            assertThat(past).containsText(new String[] {"All day Holiday", "09:30 Dentist"});
-            assertThat(past).hasCount(2);
-            assertThat(past.last().locator("p")).hasJSProperty("innerText", "Canal Street 1\nBring the card.");
-            session.checkPage("appointments");
-        }
+    private static void openAChecklistOnItsDay(BrowserSession session) {
+        Locator items = session.go("#/browse/notes").byTestId("checklist").locator("li");
+        assertThat(items).hasText(new String[] {"milk", "tea & cake"});
+        assertThat(items.last().getByLabel("Not done")).isVisible();
+        session.checkPage("notes");
+        items.first().click();
+        assertThat(session.byTestId("entry-card").locator("li")).hasText(new String[] {"milk", "tea & cake"});
     }
 
-    @Test
-    void aNoteShowsItsTagsAndOpensItsAttachments() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/add?guide=appleNotes").awaitText("group.com.apple.notes");
-            session.screenshot("guide-apple-notes");
-            session.go("#/search?find=ferry").byTestId("find").click();
-            assertThat(session.byTestId("note-tags")).hasText("coast");
-            session.checkPage("note");
-            session.byTestId("entry-card").getByText("ticket.pdf").first().click();
-            assertThat(session.byTestId("document-viewer").getByAltText("Page 1"))
-                    .isVisible();
-            session.page.goBack();
-            session.byTestId("entry-card").getByText("map.png").first().click();
-            assertThat(session.byTestId("viewer").locator("img").last()).hasJSProperty("naturalWidth", 64);
-            session.screenshot("note-picture");
-        }
+    private static void assertAppointmentsAheadComeFirst(BrowserSession session) {
+        Locator ahead = session.go("#/browse/appointments").byTestId("ahead").locator("li");
+        assertThat(ahead).containsText(new String[] {"14 Jan 2026, 19:00", "21 Jan 2026, 19:00"});
+        Locator past = session.page.getByTestId("topic-record");
+        assertThat(past).containsText(new String[] {"All day Holiday", "09:30 Dentist"});
+        assertThat(past).hasCount(2);
+        assertThat(past.last().locator("p")).hasJSProperty("innerText", "Canal Street 1\nBring the card.");
+        session.checkPage("appointments");
+    }
+
+    private static void openTheAttachmentsOfANote(BrowserSession session) {
+        session.go("#/add?guide=appleNotes").awaitText("group.com.apple.notes");
+        session.screenshot("guide-apple-notes");
+        session.go("#/search?find=ferry").byTestId("find").click();
+        assertThat(session.byTestId("note-tags")).hasText("coast");
+        session.checkPage("note");
+        session.byTestId("entry-card").getByText("ticket.pdf").first().click();
+        assertThat(session.byTestId("document-viewer").getByAltText("Page 1")).isVisible();
+        session.page.goBack();
+        session.byTestId("entry-card").getByText("map.png").first().click();
+        assertThat(session.byTestId("viewer").locator("img").last()).hasJSProperty("naturalWidth", 64);
+        session.screenshot("note-picture");
     }
 }

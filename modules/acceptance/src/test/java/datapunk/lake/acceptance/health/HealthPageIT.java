@@ -61,111 +61,106 @@ class HealthPageIT extends BrowserTestCase {
     }
 
     @Test
-    void chartsLeadFromAYearToADayOnTheDesktop() {
+    void chartsTrendsAndWorkoutsAreReachedOnBothScreens() {
         try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/life").awaitText("7,953 steps");
-            session.byTestId("menu-library").click();
-            assertThat(session.page.locator("header nav a"))
-                    .containsText(new String[] {"Life", "Years", "Memories", "Health", "Documents"});
-            assertEquals(
-                    List.of("People", "Library"),
-                    session.page.locator("header nav > button").allInnerTexts());
-            session.assertAccessible();
-            session.page.keyboard().press("g");
-            session.page.keyboard().press("v");
-            session.awaitText("Average 5,232 over 6 days");
-            session.page.getByRole(AriaRole.RADIO).last().click();
-            awaitPeriod(session, "All years");
-            clickBar(session, 1, 1);
-            awaitPeriod(session, "2024");
-            session.button("Show older workouts").click();
-            session.byTestId("workouts")
-                    .locator("li")
-                    .nth(HealthExports.RUNS - 1)
-                    .waitFor();
-            session.page.getByLabel("Type of sport").selectOption("run");
-            session.page.getByLabel("Sort").selectOption("distance");
-            session.button("Show all " + HealthExports.RUNS).waitFor();
-            session.byTestId("personal-records").getByText("31 min").waitFor();
-            clickBar(session, 3, 12);
-            awaitPeriod(session, "March 2024");
-            Locator steps = session.awaitIdle().byTestId("series-steps");
-            steps.getByText("Show as table").click();
-            steps.locator("tbody tr").first().waitFor();
-            assertEquals(
-                    List.of("6,000", "4,000", "No data"),
-                    steps.locator("tbody td:first-of-type").allInnerTexts().subList(6, 9));
-            session.assertAccessible();
-            session.screenshot("health");
-            clickBar(session, 4, 31);
-            session.awaitText("3,100 steps");
-            assertEquals("#/day/2024-03-04", session.hash());
-            assertEquals(
-                    List.of("3,100", "80 bpm", "7 h", "70.5 kg", "3"),
-                    session.byTestId("day-values").locator("b").allInnerTexts().stream()
-                            .map(text -> text.replace('\u00a0', ' '))
-                            .toList());
-            assertEquals(0, session.awaitIdle().page.locator(".map").count());
-            session.assertAccessible();
+            followChartsFromAYearToADay(session);
+            readTheTrendOfAWeekAndThePhasesOfANight(session);
+            reachChartsWorkoutsAndDays(session.showOn(Screen.PHONE));
         }
     }
 
-    @Test
-    void aWeekHasItsTrendAndTheNightsTheirPhases() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/vitals");
-            session.page.getByRole(AriaRole.RADIO).first().click();
-            session.byTestId("trend-steps")
-                    .getByText("Up 3,265 from the week before")
-                    .waitFor();
-            session.page.locator("a[aria-label='Previous week']").click();
-            session.byTestId("night").getByText("no sleep was recorded").waitFor();
-            session.page.getByLabel("The night that ends on").selectOption("2024-03-04");
-            session.byTestId("night").getByText("Deep").waitFor();
-            assertEquals(
-                    "7 h asleep Awake 30 min Light 3 h Deep 4 h In bed 1 h",
-                    session.byTestId("night")
-                            .innerText()
-                            .replaceAll("(?U)\\s+", " ")
-                            .replaceFirst(" \\d+:.*", ""));
-            session.awaitIdle().assertAccessible();
-        }
+    private static void followChartsFromAYearToADay(BrowserSession session) {
+        session.go("#/life").awaitText("7,953 steps");
+        session.byTestId("menu-library").click();
+        assertThat(session.page.locator("header nav a"))
+                .containsText(new String[] {"Life", "Years", "Memories", "Health", "Documents"});
+        assertEquals(
+                List.of("People", "Library"),
+                session.page.locator("header nav > button").allInnerTexts());
+        session.assertAccessible();
+        session.page.keyboard().press("g");
+        session.page.keyboard().press("v");
+        session.awaitText("Average 5,232 over 6 days");
+        session.page.getByRole(AriaRole.RADIO).last().click();
+        awaitPeriod(session, "All years");
+        clickBar(session, 1, 1);
+        awaitPeriod(session, "2024");
+        session.button("Show older workouts").click();
+        session.byTestId("workouts").locator("li").nth(HealthExports.RUNS - 1).waitFor();
+        session.page.getByLabel("Type of sport").selectOption("run");
+        session.page.getByLabel("Sort").selectOption("distance");
+        session.button("Show all " + HealthExports.RUNS).waitFor();
+        session.byTestId("personal-records").getByText("31 min").waitFor();
+        clickBar(session, 3, 12);
+        awaitPeriod(session, "March 2024");
+        Locator steps = session.awaitIdle().byTestId("series-steps");
+        steps.getByText("Show as table").click();
+        steps.locator("tbody tr").first().waitFor();
+        assertEquals(
+                List.of("6,000", "4,000", "No data"),
+                steps.locator("tbody td:first-of-type").allInnerTexts().subList(6, 9));
+        session.assertAccessible();
+        session.screenshot("health");
+        clickBar(session, 4, 31);
+        session.awaitText("3,100 steps");
+        assertEquals("#/day/2024-03-04", session.hash());
+        assertEquals(
+                List.of("3,100", "80 bpm", "7 h", "70.5 kg", "3"),
+                session.byTestId("day-values").locator("b").allInnerTexts().stream()
+                        .map(text -> text.replace('\u00a0', ' '))
+                        .toList());
+        assertEquals(0, session.awaitIdle().page.locator(".map").count());
+        session.assertAccessible();
     }
 
-    @Test
-    void aPhoneReachesChartsWorkoutsAndDays() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/life").byTestId("menu-more").click();
-            session.page.locator("nav.tabs").getByText("Health").click();
-            session.page.getByLabel("Other measurements").selectOption("floors");
-            session.byTestId("series-floors").getByText("3 on 1 day").waitFor();
-            session.awaitIdle().assertAccessible();
-            session.screenshot("health-phone");
-            clickBar(session, 11, 31);
-            session.awaitText("7,953 steps");
-            session.page
-                    .locator("a[aria-label='Previous day'][href$='2024-03-08']")
-                    .click();
-            session.awaitText("4,000 steps");
-            session.go("#/day/2024-02-01").awaitText("2 emails");
-            assertEquals(0, session.page.locator(".map, .legend").count());
-            session.assertAccessible();
-            session.go("#/vitals?at=2024-01")
-                    .byTestId("workouts")
-                    .locator("a")
-                    .first()
-                    .click();
-            session.awaitText("There are no splits");
-            session.byTestId("figures").getByText("30:00").waitFor();
-            session.page.evaluate(RECORD_REQUESTS);
-            session.page.locator("a[href^='#/day/2024-01-25?entry=']").click();
-            session.page
-                    .getByRole(AriaRole.DIALOG)
-                    .getByText("Source: Apple Health")
-                    .waitFor();
-            String requested = (String) session.page.evaluate("() => requested.join(' ')");
-            assertTrue(requested.contains("/entries"), requested);
-            assertFalse(requested.contains("/2024-01-25"), "The closed page read the day as its ID: " + requested);
-        }
+    private static void readTheTrendOfAWeekAndThePhasesOfANight(BrowserSession session) {
+        session.go("#/vitals");
+        session.page.getByRole(AriaRole.RADIO).first().click();
+        session.byTestId("trend-steps")
+                .getByText("Up 3,265 from the week before")
+                .waitFor();
+        session.page.locator("a[aria-label='Previous week']").click();
+        session.byTestId("night").getByText("no sleep was recorded").waitFor();
+        session.page.getByLabel("The night that ends on").selectOption("2024-03-04");
+        session.byTestId("night").getByText("Deep").waitFor();
+        assertEquals(
+                "7 h asleep Awake 30 min Light 3 h Deep 4 h In bed 1 h",
+                session.byTestId("night")
+                        .innerText()
+                        .replaceAll("(?U)\\s+", " ")
+                        .replaceFirst(" \\d+:.*", ""));
+        session.awaitIdle().assertAccessible();
+    }
+
+    private static void reachChartsWorkoutsAndDays(BrowserSession session) {
+        session.go("#/life").byTestId("menu-more").click();
+        session.page.locator("nav.tabs").getByText("Health").click();
+        session.page.getByLabel("Other measurements").selectOption("floors");
+        session.byTestId("series-floors").getByText("3 on 1 day").waitFor();
+        session.awaitIdle().assertAccessible();
+        session.screenshot("health-phone");
+        clickBar(session, 11, 31);
+        session.awaitText("7,953 steps");
+        session.page.locator("a[aria-label='Previous day'][href$='2024-03-08']").click();
+        session.awaitText("4,000 steps");
+        session.go("#/day/2024-02-01").awaitText("2 emails");
+        assertEquals(0, session.page.locator(".map, .legend").count());
+        session.assertAccessible();
+        session.go("#/vitals?at=2024-01")
+                .byTestId("workouts")
+                .locator("a")
+                .first()
+                .click();
+        session.awaitText("There are no splits");
+        session.byTestId("figures").getByText("30:00").waitFor();
+        session.page.evaluate(RECORD_REQUESTS);
+        session.page.locator("a[href^='#/day/2024-01-25?entry=']").click();
+        session.page
+                .getByRole(AriaRole.DIALOG)
+                .getByText("Source: Apple Health")
+                .waitFor();
+        String requested = (String) session.page.evaluate("() => requested.join(' ')");
+        assertTrue(requested.contains("/entries"), requested);
+        assertFalse(requested.contains("/2024-01-25"), "The closed page read the day as its ID: " + requested);
     }
 }

@@ -38,7 +38,7 @@ class DroppedFileIT extends BrowserTestCase {
     }
 
     @Test
-    void aDroppedTakeoutIsImportedShownAndTakenBack(@TempDir Path folder) throws IOException {
+    void aDroppedTakeoutIsShownAndTakenBackAndAnUnsupportedFileIsNamed(@TempDir Path folder) throws IOException {
         Path takeout = takeout(folder.resolve("takeout-20260101T000000Z-001.zip"));
         try (BrowserSession session = signedIn(openWithWebGl(Screen.DESKTOP))) {
             session.go("#/add").drop(takeout);
@@ -53,6 +53,7 @@ class DroppedFileIT extends BrowserTestCase {
             session.screenshot("ledger");
             seesThePoints(session);
             takeBack(session);
+            dropAnUnsupportedFile(session, folder);
         }
     }
 
@@ -84,20 +85,17 @@ class DroppedFileIT extends BrowserTestCase {
         return numbers.getFirst() + " = " + String.join(" + ", numbers.subList(1, numbers.size()));
     }
 
-    @Test
-    void anUnsupportedFileIsNamedForWhatItIs(@TempDir Path folder) throws IOException {
+    private static void dropAnUnsupportedFile(BrowserSession session, Path folder) throws IOException {
         Path letter = Files.writeString(folder.resolve("letter.rar"), "Rar!");
-        try (BrowserSession session = signedIn(open(Screen.DESKTOP))) {
-            session.go("#/add").drop(letter);
-            Locator ledger = session.page
-                    .locator("[data-testid=ledger][data-status=failed]")
-                    .filter(new Locator.FilterOptions().setHasText("letter.rar"));
-            ledger.waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
-            ledger.getByText("Details").click();
-            ledger.getByText("This is a RAR archive").first().waitFor();
-            ledger.getByText("Expected a Google Takeout").first().waitFor();
-            session.screenshot("rar");
-        }
+        session.go("#/add").drop(letter);
+        Locator ledger = session.page
+                .locator("[data-testid=ledger][data-status=failed]")
+                .filter(new Locator.FilterOptions().setHasText("letter.rar"));
+        ledger.waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
+        ledger.getByText("Details").click();
+        ledger.getByText("This is a RAR archive").first().waitFor();
+        ledger.getByText("Expected a Google Takeout").first().waitFor();
+        session.screenshot("rar");
     }
 
     private static Path takeout(Path file) throws IOException {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * One browser tab on the page. At its end there must be no error on the console and no request to another origin than
@@ -118,6 +119,17 @@ public final class BrowserSession implements AutoCloseable {
         page.navigate(lake + "/" + hash);
         page.waitForFunction(DRAWN_AGAIN); // Unlike evaluate, this survives the reload of a member's first page.
         return awaitIdle();
+    }
+
+    /** Moves the page to another screen, which costs far less than a new tab. Its theme must follow the system's. */
+    public BrowserSession showOn(Screen screen) {
+        page.setViewportSize(screen.width(), screen.height());
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(screen.scheme()));
+        page.waitForFunction(
+                "([width, theme]) => innerWidth === width && document.documentElement.dataset.theme === theme",
+                List.of(screen.width(), screen.scheme().name().toLowerCase(Locale.ROOT)));
+        page.waitForFunction(DRAWN_AGAIN);
+        return this;
     }
 
     /** Waits until the page of the current address has its first responses, and has drawn everything. */
