@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Geofences are drawn, typed, imported, changed and deleted on the page, and show their history. */
 class GeofencesPageIT extends BrowserTestCase {
@@ -48,7 +49,18 @@ class GeofencesPageIT extends BrowserTestCase {
     private GeofenceClient geofences;
 
     GeofencesPageIT() {
-        super(With.SAMPLE, With.CURRENT_DATE);
+        super(With.CURRENT_DATE);
+    }
+
+    /** Enough days between a home and an office for three pages of visits. */
+    @BeforeAll
+    void fill(@TempDir Path folder) throws IOException {
+        var points = new StringBuilder("time,latitude,longitude\n");
+        for (int i = 0; i < 45 * 72; i++) {
+            Instant time = Instant.parse("2025-04-01T00:00:00Z").plusSeconds(1200L * i);
+            points.append(time).append(i % 72 > 24 && i % 72 < 48 ? ",51.32,12.39\n" : ",51.34,12.37\n");
+        }
+        load(Files.writeString(folder.resolve("points.csv"), points));
     }
 
     @BeforeAll
