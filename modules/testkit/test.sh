@@ -214,7 +214,11 @@ run_with_linters() { # builds everything first, so that the linters can use the 
   unchecked=
   [ "$tier" = full ] || { unchecked=-DskipTests && set -- -Dweb.skipTests "$@"; }
   # shellcheck disable=SC2086
-  build_and_check "$@" $unchecked package $classpaths || return 0
+  build_and_check "$@" $unchecked test || return 0
+  # Compiling against jars would count as a change, and repeat all that the quick run has compiled.
+  # shellcheck disable=SC2086
+  run_maven $already_built "$@" -DskipTests package $classpaths
+  grep -q 'BUILD SUCCESS' target/test.log || return 0
   # A pipeline, not a background job, so that Ctrl-C stops both.
   { nice -n 19 sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
     run_tier "$@"
