@@ -3,6 +3,8 @@ package datapunk.lake.testkit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -17,6 +19,7 @@ final class Databases {
     private final boolean external;
     private final AtomicInteger count = new AtomicInteger();
     private final Queue<String> made = new ConcurrentLinkedQueue<>();
+    private final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
     /**
      * Uses a server and makes the template with PostGIS if it is not there.
@@ -53,7 +56,10 @@ final class Databases {
             admin.execute("drop database if exists " + template + " with (force)");
             made.add(template);
         }
-        ensureTemplate(template, POSTGIS, prepare);
+        if (!prepared.contains(template)) {
+            ensureTemplate(template, POSTGIS, prepare);
+            prepared.add(template);
+        }
         return copy(template);
     }
 

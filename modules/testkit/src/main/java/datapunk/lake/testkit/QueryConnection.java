@@ -2,6 +2,7 @@ package datapunk.lake.testkit;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,11 @@ record QueryConnection(TestDatabase database, Connection connection) {
             return idle;
         }
         close(idle);
-        return new QueryConnection(database, database.connect());
+        // Planning a query that is polled takes longer than running it. In binary, some values would read differently.
+        var properties = new Properties();
+        properties.setProperty("preferQueryMode", "extendedCacheEverything");
+        properties.setProperty("binaryTransfer", "false");
+        return new QueryConnection(database, database.connect(properties));
     }
 
     private static void close(@Nullable QueryConnection unused) throws SQLException {

@@ -40,7 +40,11 @@ public record TestDatabase(String host, int port, String name, String user, Stri
 
     /** A new connection by the PostgreSQL driver; the caller closes it. */
     public Connection connect() throws SQLException {
-        var properties = new Properties();
+        return connect(new Properties());
+    }
+
+    /** The same with these properties of the driver. */
+    Connection connect(Properties properties) throws SQLException {
         properties.setProperty("user", user);
         properties.setProperty("password", password);
         return DriverManager.getConnection("jdbc:postgresql://" + host + ":" + port + "/" + name, properties);
