@@ -194,32 +194,27 @@ class ImportIT {
     }
 
     @Test
-    void aPausedImportGoesOnWhereItStopped() throws Exception {
+    void aPausedImportRestsAlsoAfterARestartAndGoesOnWhereItStopped() throws Exception {
         Path file = takeout("one.zip", 4, PAUSED_LOCATIONS);
         TestDatabase undisturbed = RealLake.newDatabase();
         try (var lake = new RealLake(undisturbed)) {
             lake.load(file);
         }
-        try (var lake = new RealLake(database)) {
-            resume(lake, pausedAfterACommit(lake, file));
-            assertEquals(Status.DONE, lake.awaitEnd().status());
-        }
-
-        assertEquals(RealLake.tableHashes(undisturbed), RealLake.tableHashes(database));
-    }
-
-    @Test
-    void aPausedImportRestsAlsoAfterARestart() throws Exception {
         UUID id;
         try (var lake = new RealLake(database)) {
-            id = pausedAfterACommit(lake, takeout("one.zip", 4, PAUSED_LOCATIONS));
+            id = pausedAfterACommit(lake, file);
         }
         try (var lake = new RealLake(database)) {
             awaitQuery("select count(*) from pending", "0");
             assertEquals(Status.PAUSED, status(lake, id), "the map is up to date, and the import still rests");
+            var committed = new Semaphore(0);
+            lake.bus.subscribe(StoreApi.CHANGED, _ -> committed.release());
+            resume(lake, id);
+            pauseAfterACommit(lake, id, committed);
             resume(lake, id);
             assertEquals(Status.DONE, lake.awaitEnd().status());
         }
+        assertEquals(RealLake.tableHashes(undisturbed), RealLake.tableHashes(database));
     }
 
     @Test
@@ -239,9 +234,13 @@ class ImportIT {
         var committed = new Semaphore(0);
         lake.bus.subscribe(StoreApi.CHANGED, _ -> committed.release());
         UUID id = lake.startImport(file);
+        pauseAfterACommit(lake, id, committed);
+        return id;
+    }
+
+    private static void pauseAfterACommit(RealLake lake, UUID id, Semaphore committed) throws Exception {
         assertTrue(committed.tryAcquire(RealLake.GUARD_SECONDS, TimeUnit.SECONDS), "nothing was committed");
         lake.ask(IngestApi.PAUSE, new IngestApi.PauseImport(RealLake.OWNER, id));
-        return id;
     }
 
     private static void resume(RealLake lake, UUID id) throws Exception {

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +31,21 @@ class ImportProcessesIT {
     private static final long POLL_NANOS = 25_000_000;
 
     @TempDir
-    private Path folder;
+    private static Path folder;
+
+    /** The file whose import is disturbed, and the tables after an undisturbed one. */
+    private static Path life;
+
+    private static List<String> tablesOfLife;
+
+    @BeforeAll
+    static void importLife() throws Exception {
+        life = records("life.json", 0, RECORDS);
+        tablesOfLife = importUndisturbed(life);
+    }
 
     /** @param from number of the first record: records of the same number are the same */
-    private Path records(String name, int from, int count) throws IOException {
+    private static Path records(String name, int from, int count) throws IOException {
         var text = new StringBuilder("{\"locations\":[");
         for (int i = from; i < from + count; i++) {
             text.append(i == from ? "" : ",")
@@ -87,7 +99,7 @@ class ImportProcessesIT {
         awaitLedger(lake, id, ledger -> storedRecords(ledger) > 0);
     }
 
-    private List<String> importUndisturbed(Path... files) throws Exception {
+    private static List<String> importUndisturbed(Path... files) throws Exception {
         TestDatabase database = RealLake.newDatabase();
         try (var lake = new RealLake(database)) {
             lake.load(files);
@@ -97,19 +109,17 @@ class ImportProcessesIT {
 
     @Test
     void anotherProcessResumesTheImportOfAKilledOne() throws Exception {
-        Path file = records("life.json", 0, RECORDS);
-        List<String> expected = importUndisturbed(file);
         TestDatabase database = RealLake.newDatabase();
         var first = new RealLake(database);
         try (var second = new RealLake(database)) {
-            UUID id = first.startImport(file);
+            UUID id = first.startImport(life);
             awaitStored(second, id);
             assertEquals(Status.RUNNING, ledger(second, id).status());
             first.kill();
             Ledger ledger = awaitFinished(second, id);
             assertEquals(Status.DONE, ledger.status(), ledger::toString);
             assertEquals(RECORDS, storedRecords(ledger));
-            assertEquals(expected, RealLake.tableHashes(database));
+            assertEquals(tablesOfLife, RealLake.tableHashes(database));
         }
     }
 
@@ -152,12 +162,10 @@ class ImportProcessesIT {
 
     @Test
     void anImportWhoseDatabaseConnectionsAreTerminatedIsCompletedOnce() throws Exception {
-        Path file = records("shaken.json", 0, RECORDS);
-        List<String> expected = importUndisturbed(file);
         TestDatabase database = RealLake.newDatabase();
         try (var first = new RealLake(database);
                 var second = new RealLake(database)) {
-            UUID id = first.startImport(file);
+            UUID id = first.startImport(life);
             for (int i = 0; i < 6; i++) {
                 database.queryText("select count(pg_terminate_backend(pid)) from pg_stat_activity"
                         + " where application_name like 'lake-%' and datname = current_database()");
@@ -166,7 +174,7 @@ class ImportProcessesIT {
             Ledger ledger = awaitFinished(second, id);
             assertEquals(Status.DONE, ledger.status(), ledger::toString);
             assertEquals(RECORDS, storedRecords(ledger));
-            assertEquals(expected, RealLake.tableHashes(database));
+            assertEquals(tablesOfLife, RealLake.tableHashes(database));
         }
     }
 }
