@@ -20,8 +20,8 @@ public record SmallLake(TestDatabase database, Path data) {
 
     /** Creates the schema and the point. */
     public static SmallLake create(Path data) throws SQLException {
-        var lake = new SmallLake(TestServers.database(), data);
-        Schema.prepare(Database.at(lake.database.url()));
+        var lake = new SmallLake(
+                TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url()))), data);
         lake.execute("insert into block (shard_key, stream, day, part, n, hash, t, lon, lat)"
                 + " values (1, 1, 1, 0, 1, '', '{1}', '{1}', '{1}')");
         return lake;

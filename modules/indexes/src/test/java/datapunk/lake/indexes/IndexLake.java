@@ -24,10 +24,12 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.model.Owner;
 import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.pg.Database;
 import datapunk.lake.search.SearchConfig;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestHome;
 import datapunk.lake.testkit.TestServers;
@@ -93,7 +95,8 @@ final class IndexLake {
     static synchronized IndexLake shared() {
         if (shared == null) {
             try {
-                shared = new IndexLake(TestServers.database());
+                shared = new IndexLake(
+                        TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url()))));
                 shared.load("a.gpx", track(0, 3000));
                 shared.load("b.gpx", track(2000, 4000));
                 shared.load(

@@ -61,7 +61,7 @@ class PathNamesIT {
 
     @Test
     void theUpdatedLakeEqualsOneThatImportsTheSameFileToday() throws Exception {
-        TestDatabase fresh = TestServers.database();
+        TestDatabase fresh = RealLake.newDatabase();
         try (var lake = new RealLake(fresh)) {
             assertEquals(
                     new Counts(6, 6, 0, 0, 0),

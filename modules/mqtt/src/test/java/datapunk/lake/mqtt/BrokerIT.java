@@ -25,7 +25,6 @@ import datapunk.lake.mqtt.Lake.Phone;
 import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.SelfSigned;
-import datapunk.lake.testkit.TestServers;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
@@ -64,7 +63,7 @@ class BrokerIT {
 
     @BeforeAll
     static void start() throws Exception {
-        lake = new Lake(TestServers.database(), folder);
+        lake = new Lake(Lake.newDatabase(), folder);
         broker = lake.start(on(PORT), EdgeConfig.DIRECT);
     }
 

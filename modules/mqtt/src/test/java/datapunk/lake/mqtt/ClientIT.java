@@ -13,7 +13,6 @@ import datapunk.lake.mqtt.topic.OutTopics;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.SelfSigned;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ class ClientIT {
 
     @BeforeAll
     static void start() throws Exception {
-        database = TestServers.database();
+        database = Lake.newDatabase();
         lake = new Lake(database, folder);
         owner = lake.account();
         signed = SelfSigned.write(folder, "localhost");

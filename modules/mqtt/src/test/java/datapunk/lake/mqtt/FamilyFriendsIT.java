@@ -20,7 +20,6 @@ import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.mqtt.flow.Roster;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
@@ -63,7 +62,7 @@ class FamilyFriendsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        database = TestServers.database();
+        database = Lake.newDatabase();
         lake = new Lake(database, folder);
         lake.account();
         var listener = new BrokerConfig("127.0.0.1", OptionalInt.of(PORT), OptionalInt.empty());

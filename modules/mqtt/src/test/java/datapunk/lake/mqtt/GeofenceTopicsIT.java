@@ -16,7 +16,6 @@ import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.mqtt.client.ClientConfig;
 import datapunk.lake.mqtt.topic.OutTopics;
 import datapunk.lake.testkit.FreePorts;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -42,7 +41,7 @@ class GeofenceTopicsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        lake = new Lake(TestServers.database(), folder);
+        lake = new Lake(Lake.newDatabase(), folder);
         administrator = lake.account();
     }
 

@@ -26,9 +26,12 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -192,5 +195,10 @@ final class Lake implements AutoCloseable {
             await(module.stop());
         }
         await(vertx.close());
+    }
+
+    /** A new database with the current schema. */
+    static TestDatabase newDatabase() {
+        return TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
     }
 }

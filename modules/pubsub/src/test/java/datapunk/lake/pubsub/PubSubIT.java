@@ -14,8 +14,10 @@ import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.model.Owner;
 import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.SelfSigned;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -59,7 +61,7 @@ class PubSubIT {
 
     @BeforeAll
     static void start() {
-        database = TestServers.database();
+        database = TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
         var store = new StoreConfig(database.url(), 2, false, StoreConfig.LocalFiles.NONE);
         modules = List.of(
                 new MonitorModule(VERTX, BUS),

@@ -8,6 +8,8 @@ import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.Fixtures;
 import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimit;
@@ -53,7 +55,10 @@ class RelevanceGolden {
             relevant.computeIfAbsent(fields[0], _ -> new HashSet<>()).add(Long.parseLong(fields[2]));
         }
         List<String> queries = Files.readAllLines(folder.resolve("queries.tsv"));
-        try (var lake = new SearchLake(TestServers.database(), data, mode != Mode.WORDS)) {
+        try (var lake = new SearchLake(
+                TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url()))),
+                data,
+                mode != Mode.WORDS)) {
             Owner owner = lake.newAccount();
             lake.load(owner, folder.resolve("cranfield.mbox"));
             assertEquals(1_400, lake.settle(owner).words().indexed());

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** The first start on a database that is slow, or that another process starts on at the same time. */
 class OwnerAccountIT {
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database =
+            TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
     private final Vertx vertx = Vertx.vertx();
     private final Bus bus = Bus.of(vertx);
     private final StoreModule store =

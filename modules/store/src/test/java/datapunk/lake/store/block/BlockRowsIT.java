@@ -14,8 +14,7 @@ import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.WriteConnections;
-import datapunk.lake.store.schema.Schema;
-import datapunk.lake.testkit.TestServers;
+import datapunk.lake.store.schema.MigratedDatabase;
 import java.sql.SQLException;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +23,8 @@ import org.junit.jupiter.api.Test;
 /** A day that was written as a block is read back unchanged. */
 @Tag("integrity")
 class BlockRowsIT {
-    private static final WriteConnections WRITERS = writers();
-
-    private static WriteConnections writers() {
-        var writeConnections = Database.at(TestServers.database().url()).writers(1);
-        Schema.prepare(writeConnections.database());
-        return writeConnections;
-    }
+    private static final WriteConnections WRITERS =
+            Database.at(MigratedDatabase.copy().url()).writers(1);
 
     private static <T extends DayTable<T>> int rows(BlockRows<T> blocks, int stream, T day) throws SQLException {
         return WRITERS.transaction(c -> {

@@ -19,15 +19,13 @@ import datapunk.lake.model.Observation;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
-import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.pg.WriteGate;
 import datapunk.lake.pg.Writes;
 import datapunk.lake.store.index.LongList;
 import datapunk.lake.store.index.PendingFixes;
-import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.store.write.StoreWriter;
-import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -62,13 +60,10 @@ public final class KnownLake implements AutoCloseable {
     private final QuestionHandler questionHandler;
 
     public KnownLake() throws SQLException {
-        var database = TestServers.database();
+        var database = MigratedDatabase.copy();
         url = database.url();
         writeConnections = Database.at(url).writers(2);
         writer = new StoreWriter(writeConnections, false);
-        try (var connection = writeConnections.open()) {
-            new Migrations(Schema.class, Schema.MIGRATIONS).apply(connection);
-        }
         var options = new PgConnectOptions()
                 .setHost(database.host())
                 .setPort(database.port())

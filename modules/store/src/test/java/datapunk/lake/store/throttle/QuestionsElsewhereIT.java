@@ -11,8 +11,8 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,7 +25,7 @@ class QuestionsElsewhereIT {
     private static final int GUARD_SECONDS = TimeLimits.scale(120);
     private static final Owner OWNER = new Owner(1);
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = MigratedDatabase.copy();
     private final Vertx vertx = Vertx.vertx();
     private final Bus bus = Bus.of(vertx);
 

@@ -9,9 +9,8 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Database;
-import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,7 +54,7 @@ class AccountCopyIT {
     private Connection connection;
 
     private static TestDatabase createLake() {
-        TestDatabase database = TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
+        TestDatabase database = MigratedDatabase.copy();
         database.execute("""
                 insert into account (shard_key, name, token_hash) values (1, 'owner', 'first');
                 insert into generation values (1, 5);

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.Database;
-import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class AccountTablesIT {
     @Test
     void deletesOneAccountFromEveryTableOfTheCatalogue() throws SQLException {
-        TestDatabase database = TestServers.database();
-        Schema.prepare(Database.at(database.url()));
+        TestDatabase database = MigratedDatabase.copy();
         database.execute("""
                 create table "Added later" (shard_key int, note text);
                 create schema elsewhere;

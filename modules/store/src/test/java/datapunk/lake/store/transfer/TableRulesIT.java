@@ -7,10 +7,9 @@ import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Statements;
 import datapunk.lake.store.schema.AccountTable;
 import datapunk.lake.store.schema.AccountTable.Restore;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.store.schema.RestoredSchema;
-import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -29,8 +28,7 @@ class TableRulesIT {
             from pg_constraint where contype = 'c' and conrelid in (select attrelid from pg_attribute where attname = 'shard_key')
             """;
 
-    private final TestDatabase database =
-            TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
+    private final TestDatabase database = MigratedDatabase.copy();
 
     private void fillTables() {
         database.execute(database.queryText(DROP_CHECKS));

@@ -19,8 +19,7 @@ import datapunk.lake.model.Observation;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.WriteConnections;
-import datapunk.lake.store.schema.Schema;
-import datapunk.lake.testkit.TestServers;
+import datapunk.lake.store.schema.MigratedDatabase;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,14 +33,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** An account of its own in a real database with the lake's schema, written to as {@code ingest} does. */
 final class TestLake implements AutoCloseable {
     private static final AtomicInteger OWNERS = new AtomicInteger();
-    static final String URL = TestServers.database().url();
+    static final String URL = MigratedDatabase.copy().url();
 
     /** Shared, because a new session must first load the catalogue and plan each statement. */
     private static final WriteConnections CONNECTIONS = Database.at(URL).writers(12);
-
-    static {
-        Schema.prepare(CONNECTIONS.database());
-    }
 
     final Owner owner = new Owner(OWNERS.incrementAndGet());
     final WriteConnections writeConnections = CONNECTIONS;

@@ -17,8 +17,8 @@ import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.MigratedDatabase;
 import datapunk.lake.store.ways.Traffic;
-import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimits;
 import datapunk.lake.timeline.move.TravelMode;
 import io.vertx.core.Future;
@@ -38,7 +38,7 @@ class KeptNetsIT {
     private final Vertx vertx = Vertx.vertx();
     private final Bus bus = Bus.of(vertx);
     private final StoreModule store = new StoreModule(
-            vertx, bus, new StoreConfig(TestServers.database().url(), 2, false, StoreConfig.LocalFiles.NONE));
+            vertx, bus, new StoreConfig(MigratedDatabase.copy().url(), 2, false, StoreConfig.LocalFiles.NONE));
 
     @BeforeEach
     void start() throws Exception {
