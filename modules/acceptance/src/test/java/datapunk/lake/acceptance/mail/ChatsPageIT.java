@@ -157,40 +157,43 @@ class ChatsPageIT extends BrowserTestCase {
     }
 
     @Test
-    void aDayListsEachConversationOnceAndOpensIt() {
+    void aGroupIsReadHiddenAndDeletedOnAPhone() {
         try (BrowserSession session = open(Screen.PHONE, "#/day/2021-05-13")) {
-            Locator lines = session.page.getByTestId("day-conversation");
-            assertThat(lines).containsText(new String[] {
-                "Hikers (WhatsApp): 6 messages, until", "Maren (SMS): 2 messages, 1 call, until"
-            });
-            assertThat(lines).hasCount(2);
-            lines.first().click();
-            assertThat(session.page.locator("[data-testid=bubble][aria-current]"))
-                    .containsText("created group");
-            Locator messages = session.byTestId("messages");
-            session.awaitText("The <b>summit</b>");
-            session.awaitText("Not in the export");
-            assertThat(session.awaitText("Shared location"))
-                    .hasAttribute("href", "#/map@7.9123,46.5123,15?pin=7.9123,46.5123");
-            assertThat(messages.getByText("https://example.org/route"))
-                    .hasAttribute("href", "https://example.org/route");
-            assertThat(session.awaitText("שלום")).hasCSS("direction", "rtl");
-            session.byTestId("chat-picture").locator("img").waitFor();
-            session.checkPage("chat-group");
-            session.button("18:05, show actions").click();
-            session.button("This is me").click();
-            assertThat(session.page.locator(".own")).hasCount(2);
-            session.byTestId("hide-item").click();
-            session.awaitText("5 messages");
-            session.button("Undo").click();
-            messages.getByText("The route is at").waitFor();
-            session.byTestId("chat-picture").click();
-            session.byTestId("viewer").waitFor();
-            session.page.goBack();
-            assertThat(session.byTestId("viewer")).hasCount(0);
-            session.page.goBack();
-            assertThat(lines).hasCount(2);
+            aDayListsEachConversationOnceAndOpensIt(session);
+            wholeConversationsAreHiddenOrDeletedWithTheirPictures(session);
         }
+    }
+
+    private static void aDayListsEachConversationOnceAndOpensIt(BrowserSession session) {
+        Locator lines = session.page.getByTestId("day-conversation");
+        assertThat(lines).containsText(new String[] {
+            "Hikers (WhatsApp): 6 messages, until", "Maren (SMS): 2 messages, 1 call, until"
+        });
+        assertThat(lines).hasCount(2);
+        lines.first().click();
+        assertThat(session.page.locator("[data-testid=bubble][aria-current]")).containsText("created group");
+        Locator messages = session.byTestId("messages");
+        session.awaitText("The <b>summit</b>");
+        session.awaitText("Not in the export");
+        assertThat(session.awaitText("Shared location"))
+                .hasAttribute("href", "#/map@7.9123,46.5123,15?pin=7.9123,46.5123");
+        assertThat(messages.getByText("https://example.org/route")).hasAttribute("href", "https://example.org/route");
+        assertThat(session.awaitText("שלום")).hasCSS("direction", "rtl");
+        session.byTestId("chat-picture").locator("img").waitFor();
+        session.checkPage("chat-group");
+        session.button("18:05, show actions").click();
+        session.button("This is me").click();
+        assertThat(session.page.locator(".own")).hasCount(2);
+        session.byTestId("hide-item").click();
+        session.awaitText("5 messages");
+        session.button("Undo").click();
+        messages.getByText("The route is at").waitFor();
+        session.byTestId("chat-picture").click();
+        session.byTestId("viewer").waitFor();
+        session.page.goBack();
+        assertThat(session.byTestId("viewer")).hasCount(0);
+        session.page.goBack();
+        assertThat(lines).hasCount(2);
     }
 
     /** The page learns of the change before its request is answered. Reloading the conversation then would give 404. */
@@ -213,28 +216,26 @@ class ChatsPageIT extends BrowserTestCase {
         held.getFirst().fulfill(new Route.FulfillOptions().setResponse(response));
     }
 
-    @Test
-    void wholeConversationsAreHiddenOrDeletedWithTheirPictures() {
-        try (BrowserSession session = open(Screen.PHONE, "#/chats")) {
-            session.awaitText("Hikers").click();
-            session.byTestId("hide-conversation").click();
-            session.awaitText("Maren Holm");
-            assertThat(session.page.getByText("Hikers")).hasCount(0);
-            session.button("Undo").click();
-            session.awaitText("Hikers").click();
-            session.byTestId("open-delete-conversation").click();
-            assertThat(session.byTestId("with-attachments")).isChecked();
-            session.checkPage("delete-conversation");
-            confirmWithLateResponse(session);
-            session.awaitText("Deleted permanently.");
-            assertEquals(
-                    "0",
-                    lake.database()
-                            .queryText(
-                                    "select count(*) from stored_item where title = 'Hikers' or attributes ->> 'fileName' like 'IMG-%'"));
-            session.go("#/settings/data");
-            assertThat(session.byTestId("removed-item")).containsText("Conversation");
-        }
+    private void wholeConversationsAreHiddenOrDeletedWithTheirPictures(BrowserSession session) {
+        session.go("#/chats");
+        session.awaitText("Hikers").click();
+        session.byTestId("hide-conversation").click();
+        session.awaitText("Maren Holm");
+        assertThat(session.page.getByText("Hikers")).hasCount(0);
+        session.button("Undo").click();
+        session.awaitText("Hikers").click();
+        session.byTestId("open-delete-conversation").click();
+        assertThat(session.byTestId("with-attachments")).isChecked();
+        session.checkPage("delete-conversation");
+        confirmWithLateResponse(session);
+        session.awaitText("Deleted permanently.");
+        assertEquals(
+                "0",
+                lake.database()
+                        .queryText(
+                                "select count(*) from stored_item where title = 'Hikers' or attributes ->> 'fileName' like 'IMG-%'"));
+        session.go("#/settings/data");
+        assertThat(session.byTestId("removed-item")).containsText("Conversation");
     }
 
     @Test

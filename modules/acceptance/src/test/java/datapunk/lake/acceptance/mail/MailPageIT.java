@@ -227,11 +227,10 @@ class MailPageIT extends BrowserTestCase {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void htmlShowsItsImagesAndRequestsNothingUntilALinkIsClicked(boolean phone) throws IOException {
+    @Test
+    void htmlRequestsNothingUntilALinkIsClickedAndCorrespondentsHavePages() throws IOException {
         requests.clear();
-        try (BrowserSession session = open(phone ? Screen.PHONE : Screen.DESKTOP, "#/mail")) {
+        try (BrowserSession session = open(Screen.PHONE, "#/mail")) {
             rows(session).first().click();
             // The sandbox also blocks the listeners that Playwright adds to the frame.
             session.expecting("Blocked script execution in 'about:srcdoc'");
@@ -241,11 +240,14 @@ class MailPageIT extends BrowserTestCase {
                     .hasCount(0);
             assertThat(mail.locator("body")).containsText("Password: •••");
             assertThat(session.byTestId("mail-notices")).containsText("2 remote images were blocked");
-            session.assertAccessible();
+            for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
+                session.showOn(screen).assertAccessible();
 
-            Download download = session.page.waitForDownload(
-                    () -> session.byTestId("attachment").click());
-            assertEquals("prices.txt Honey 7", download.suggestedFilename() + " " + Files.readString(download.path()));
+                Download download = session.page.waitForDownload(
+                        () -> session.byTestId("attachment").click());
+                assertEquals(
+                        "prices.txt Honey 7", download.suggestedFilename() + " " + Files.readString(download.path()));
+            }
             assertEquals(List.of(), requests);
 
             Page opened = session.page
@@ -254,6 +256,9 @@ class MailPageIT extends BrowserTestCase {
             opened.waitForURL("**/clicked");
             assertEquals(true, opened.evaluate("() => opener === null"));
             assertEquals("/clicked null", requests.getFirst());
+            opened.close();
+
+            aFrequentCorrespondentWithoutACardHasAPage(session);
         }
     }
 
@@ -284,14 +289,12 @@ class MailPageIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    void aFrequentCorrespondentWithoutACardHasAPage() {
-        try (BrowserSession session = open(Screen.PHONE, "#/people")) {
-            assertThat(session.page.getByTestId("correspondent")).containsText("Flo flo@example.org 3 records");
-            session.assertAccessible();
-            session.byTestId("correspondent").click();
-            assertThat(session.page.locator("h1")).hasText("Flo");
-        }
+    private static void aFrequentCorrespondentWithoutACardHasAPage(BrowserSession session) {
+        session.go("#/people");
+        assertThat(session.page.getByTestId("correspondent")).containsText("Flo flo@example.org 3 records");
+        session.assertAccessible();
+        session.byTestId("correspondent").click();
+        assertThat(session.page.locator("h1")).hasText("Flo");
     }
 
     @Test

@@ -84,8 +84,14 @@ class NavigationIT extends BrowserTestCase {
     }
 
     @Test
-    void eachKindHasOneNameAndOneCountOnAllPages() {
-        BrowserSession session = signIn(Screen.DESKTOP);
+    void thePagesShareTheirCountsAndPlaces() {
+        try (BrowserSession session = signIn(Screen.DESKTOP)) {
+            eachKindHasOneNameAndOneCountOnAllPages(session);
+            aNewGeofenceCanStartFromAPlace(session);
+        }
+    }
+
+    private void eachKindHasOneNameAndOneCountOnAllPages(BrowserSession session) {
         Map<String, String> counts = new LinkedHashMap<>();
         counts.put("Photos", session.go("#/photos").byTestId("photo-total").innerText());
         for (String topic : List.of("web", "posts", "notes", "appointments", "music", "films")) {
@@ -127,9 +133,8 @@ class NavigationIT extends BrowserTestCase {
                 .forEach(phrase -> assertThat(all).containsText(phrase.replaceFirst("[.].*", "")));
     }
 
-    @Test
-    void aNewGeofenceCanStartFromAPlace() {
-        BrowserSession session = signIn(Screen.DESKTOP).go("#/geofences");
+    private static void aNewGeofenceCanStartFromAPlace(BrowserSession session) {
+        session.go("#/geofences");
         session.button("New circle").click();
         session.byTestId("geofence-place").fill("House in Oudwijk");
         session.button("House in Oudwijk").click();

@@ -126,7 +126,13 @@ class AlbumEditsIT extends PhotoTestCase {
     }
 
     @Test
-    void searchFollowsRenamingDeletingAndUndoing() {
+    void albumsAreGuardedKeptPrivateAndSearched() {
+        anInvalidEditRefusesItsWholeRequest();
+        aShareLinkShowsThePhotosButNoAlbums();
+        searchFollowsRenamingDeletingAndUndoing();
+    }
+
+    private void searchFollowsRenamingDeletingAndUndoing() {
         assertEquals(List.of("a.jpg", "c.jpg"), listTitles(search("otters")));
         save(name("rename-album", OWN, "Beavers"));
         assertEquals(List.of(), search("otters"));
@@ -151,8 +157,7 @@ class AlbumEditsIT extends PhotoTestCase {
         assertFalse(http.text("/api/corrections").contains("photos"));
     }
 
-    @Test
-    void aShareLinkShowsThePhotosButNoAlbums() {
+    private void aShareLinkShowsThePhotosButNoAlbums() {
         var link = ShareLink.create(
                 new GeofenceAccount(lake, 0, token), "{'from':'2001-07-01','to':'2001-07-09','photos':true}");
         assertFalse(link.list("photos").isEmpty());
@@ -160,8 +165,7 @@ class AlbumEditsIT extends PhotoTestCase {
         assertEquals(401, link.get("/api/photos/albums").statusCode());
     }
 
-    @Test
-    void anInvalidEditRefusesItsWholeRequest() {
+    private void anInvalidEditRefusesItsWholeRequest() {
         Map.of(
                         name("create-album", OWN, "Again"),
                         "album-exists",

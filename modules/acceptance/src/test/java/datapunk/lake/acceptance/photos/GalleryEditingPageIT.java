@@ -74,113 +74,119 @@ class GalleryEditingPageIT extends BrowserTestCase {
     }
 
     @Test
-    void photosAreStarredAndPutIntoANewAlbumWithUndo() {
-        try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
-            tile(session, "p6.jpg").press(".");
-            assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(1);
-            session.button("Undo").click();
-            assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(0);
-
-            tile(session, "p6.jpg").press("x");
-            session.button("Add to album").click();
-            session.page.getByLabel("Name of the album").fill("Mr. Otter");
-            session.button("Save").click();
-            session.awaitText("1 photo added to an album");
-            session.go("#/photos?view=albums").page.getByText("Mr. Otter").click();
-            assertThat(session.byTestId("photo-total")).hasText("1 photo");
-            session.button("Delete album").click();
-            assertThat(session.byTestId("albums").locator("li")).hasCount(1);
-        }
-    }
-
-    @Test
-    void severalPhotosAreDownloadedAndHiddenAndTheViewerGoesOn() throws IOException {
-        try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
-            BoundingBox upright = tile(session, "p2.jpg").boundingBox();
-            assertEquals(0.75, upright.width / upright.height, 0.01);
-            assertEquals(
-                    tile(session, "old.mp4").boundingBox().y,
-                    tile(session, "motion.jpg").boundingBox().y);
-            tile(session, "p6.jpg").press("x");
-            tile(session, "p4.jpg").click(new Locator.ClickOptions().setModifiers(List.of(KeyboardModifier.SHIFT)));
-            assertThat(session.byTestId("selection")).containsText("3 selected");
-            session.assertAccessible();
-            Download download = session.page.waitForDownload(
-                    () -> session.byTestId("download-selection").click());
-            try (var zip = new ZipFile(download.path().toFile())) {
-                assertEquals(
-                        List.of("p4.jpg", "p5.jpg", "p6.jpg"),
-                        zip.stream().map(ZipEntry::getName).sorted().toList());
-                assertArrayEquals(
-                        Files.readAllBytes(roll.resolve("p5.jpg")),
-                        zip.getInputStream(zip.getEntry("p5.jpg")).readAllBytes());
-            }
-            session.byTestId("hide-item").click();
-            assertThat(session.byTestId("photo-total")).hasText("5 photos");
-            session.button("Undo").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 photos");
-
-            tile(session, "p5.jpg").click();
-            assertViewing(session, "p5.jpg");
-            session.byTestId("hide-item").click();
-            assertViewing(session, "p4.jpg");
-            assertThat(session.byTestId("photo-number")).hasText("2 of 7");
-            session.button("Undo").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 photos");
-        }
-    }
-
-    @Test
-    void aFavouriteShowsItsCameraAndAlbumAndIsCorrectedOnAPhone() {
+    void favouritesAndAlbumsAreShownAndEdited() {
         try (BrowserSession session = open(Screen.PHONE, "#/photos?view=albums")) {
-            assertThat(session.byTestId("albums")).containsText("<b>Coast</b>");
-            session.assertAccessible();
-            session.byTestId("albums").locator("a").click();
-            assertThat(session.byTestId("photo-total")).hasText("8 photos");
-            session.awaitText("Favourites").click();
-            assertThat(session.byTestId("photo-total")).hasText("1 photo");
-            tile(session, "p1.jpg").click();
-            session.byTestId("open-info").click();
-            for (String fact : List.of("EOS 6D", "\u0192/2.8", "640 \u00d7 480", "<b>Coast</b>")) {
-                assertThat(session.byTestId("photo-info")).containsText(fact);
-            }
-            session.assertAccessible();
-
-            LocalDate day = LocalDate.ofInstant(BrowserSession.FIXED_NOON, ZoneOffset.UTC)
-                    .withYear(2012);
-            session.byTestId("photo-info").getByText("Correct date").click();
-            assertThat(session.byTestId("photo-time")).hasValue("2020-03-01T13:00");
-            session.byTestId("photo-time").fill(day + "T12:30");
-            session.byTestId("photo-place").fill("38.71, -9.14");
-            session.assertAccessible();
-            session.byTestId("confirm").click();
-            assertThat(session.byTestId("photo-caption")).containsText("2012, 12:30. Lisbon");
-            session.go("#/memories");
-            assertThat(session.byTestId("memory")).containsText("14 years ago today");
-            assertThat(session.byTestId("memory").locator("a")).hasAttribute("href", "#/day/2012-01-11");
-            assertThat(tile(session, "p1.jpg")).isVisible();
-            session.assertAccessible();
-            session.go("#/photos?view=today");
-            assertThat(tile(session, "p1.jpg")).isVisible();
-            session.page.keyboard().press("Control+z");
-            assertThat(tile(session, "p1.jpg")).isHidden();
+            aFavouriteShowsItsCameraAndAlbumAndIsCorrectedOnAPhone(session);
+            photosAreStarredAndPutIntoANewAlbumWithUndo(session);
         }
     }
 
+    private static void photosAreStarredAndPutIntoANewAlbumWithUndo(BrowserSession session) {
+        session.showOn(Screen.DESKTOP).go("#/photos");
+        tile(session, "p6.jpg").press(".");
+        assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(1);
+        session.button("Undo").click();
+        assertThat(tile(session, "p6.jpg").locator(".favourite")).hasCount(0);
+
+        tile(session, "p6.jpg").press("x");
+        session.button("Add to album").click();
+        session.page.getByLabel("Name of the album").fill("Mr. Otter");
+        session.button("Save").click();
+        session.awaitText("1 photo added to an album");
+        session.go("#/photos?view=albums").page.getByText("Mr. Otter").click();
+        assertThat(session.byTestId("photo-total")).hasText("1 photo");
+        session.button("Delete album").click();
+        assertThat(session.byTestId("albums").locator("li")).hasCount(1);
+    }
+
     @Test
-    void aVideoAndAMotionPhotoWithoutABrowserCodecAreConvertedAndPlay() {
+    void videosPlayAndPhotosAreDownloadedAndHidden() throws IOException {
         try (BrowserSession session = open(Screen.DESKTOP, "#/photos")) {
-            assertThat(tile(session, "old.mp4").locator("img")).isVisible();
-            session.page.evaluate(
-                    "() => document.addEventListener('playing', e => window.played = e.target.videoWidth, true)");
-            tile(session, "old.mp4").click();
-            session.awaitTrue("() => window.played === 96");
-            session.byTestId("viewer").getByLabel("Next photo").click();
-            assertViewing(session, "motion.jpg");
-            session.page.evaluate("() => window.played = 0");
-            session.byTestId("play-motion").click();
-            session.awaitTrue("() => window.played === 96");
-            assertThat(session.byTestId("play-motion")).hasAttribute("aria-pressed", "false");
+            aVideoAndAMotionPhotoWithoutABrowserCodecAreConvertedAndPlay(session);
+            severalPhotosAreDownloadedAndHiddenAndTheViewerGoesOn(session);
         }
+    }
+
+    private void severalPhotosAreDownloadedAndHiddenAndTheViewerGoesOn(BrowserSession session) throws IOException {
+        session.go("#/photos");
+        BoundingBox upright = tile(session, "p2.jpg").boundingBox();
+        assertEquals(0.75, upright.width / upright.height, 0.01);
+        assertEquals(
+                tile(session, "old.mp4").boundingBox().y,
+                tile(session, "motion.jpg").boundingBox().y);
+        tile(session, "p6.jpg").press("x");
+        tile(session, "p4.jpg").click(new Locator.ClickOptions().setModifiers(List.of(KeyboardModifier.SHIFT)));
+        assertThat(session.byTestId("selection")).containsText("3 selected");
+        session.assertAccessible();
+        Download download = session.page.waitForDownload(
+                () -> session.byTestId("download-selection").click());
+        try (var zip = new ZipFile(download.path().toFile())) {
+            assertEquals(
+                    List.of("p4.jpg", "p5.jpg", "p6.jpg"),
+                    zip.stream().map(ZipEntry::getName).sorted().toList());
+            assertArrayEquals(
+                    Files.readAllBytes(roll.resolve("p5.jpg")),
+                    zip.getInputStream(zip.getEntry("p5.jpg")).readAllBytes());
+        }
+        session.byTestId("hide-item").click();
+        assertThat(session.byTestId("photo-total")).hasText("5 photos");
+        session.button("Undo").click();
+        assertThat(session.byTestId("photo-total")).hasText("8 photos");
+
+        tile(session, "p5.jpg").click();
+        assertViewing(session, "p5.jpg");
+        session.byTestId("hide-item").click();
+        assertViewing(session, "p4.jpg");
+        assertThat(session.byTestId("photo-number")).hasText("2 of 7");
+        session.button("Undo").click();
+        assertThat(session.byTestId("photo-total")).hasText("8 photos");
+    }
+
+    private static void aFavouriteShowsItsCameraAndAlbumAndIsCorrectedOnAPhone(BrowserSession session) {
+        assertThat(session.byTestId("albums")).containsText("<b>Coast</b>");
+        session.assertAccessible();
+        session.byTestId("albums").locator("a").click();
+        assertThat(session.byTestId("photo-total")).hasText("8 photos");
+        session.awaitText("Favourites").click();
+        assertThat(session.byTestId("photo-total")).hasText("1 photo");
+        tile(session, "p1.jpg").click();
+        session.byTestId("open-info").click();
+        for (String fact : List.of("EOS 6D", "\u0192/2.8", "640 \u00d7 480", "<b>Coast</b>")) {
+            assertThat(session.byTestId("photo-info")).containsText(fact);
+        }
+        session.assertAccessible();
+
+        LocalDate day =
+                LocalDate.ofInstant(BrowserSession.FIXED_NOON, ZoneOffset.UTC).withYear(2012);
+        session.byTestId("photo-info").getByText("Correct date").click();
+        assertThat(session.byTestId("photo-time")).hasValue("2020-03-01T13:00");
+        session.byTestId("photo-time").fill(day + "T12:30");
+        session.byTestId("photo-place").fill("38.71, -9.14");
+        session.assertAccessible();
+        session.byTestId("confirm").click();
+        assertThat(session.byTestId("photo-caption")).containsText("2012, 12:30. Lisbon");
+        session.go("#/memories");
+        assertThat(session.byTestId("memory")).containsText("14 years ago today");
+        assertThat(session.byTestId("memory").locator("a")).hasAttribute("href", "#/day/2012-01-11");
+        assertThat(tile(session, "p1.jpg")).isVisible();
+        session.assertAccessible();
+        session.go("#/photos?view=today");
+        assertThat(tile(session, "p1.jpg")).isVisible();
+        session.page.keyboard().press("Control+z");
+        assertThat(tile(session, "p1.jpg")).isHidden();
+    }
+
+    private static void aVideoAndAMotionPhotoWithoutABrowserCodecAreConvertedAndPlay(BrowserSession session) {
+        assertThat(tile(session, "old.mp4").locator("img")).isVisible();
+        session.page.evaluate(
+                "() => document.addEventListener('playing', e => window.played = e.target.videoWidth, true)");
+        tile(session, "old.mp4").click();
+        session.awaitTrue("() => window.played === 96");
+        session.byTestId("viewer").getByLabel("Next photo").click();
+        assertViewing(session, "motion.jpg");
+        session.page.evaluate("() => window.played = 0");
+        session.byTestId("play-motion").click();
+        session.awaitTrue("() => window.played === 96");
+        assertThat(session.byTestId("play-motion")).hasAttribute("aria-pressed", "false");
     }
 }

@@ -42,13 +42,13 @@ class PhotoFacesPageIT extends BrowserTestCase {
         load(folder);
     }
 
-    private BrowserSession openViewer(Screen screen) {
+    private BrowserSession openViewer() {
         String id = new LakeHttp(lake)
                 .json("/api/photos")
                 .getJsonArray("photos")
                 .getJsonObject(0)
                 .getString("id");
-        BrowserSession session = open(screen);
+        BrowserSession session = open(Screen.DESKTOP);
         session.page.navigate(lake.link());
         session.awaitIdle().go("#/photos?photo=" + id);
         assertThat(session.byTestId("large-photo")).isVisible();
@@ -57,8 +57,8 @@ class PhotoFacesPageIT extends BrowserTestCase {
     }
 
     @Test
-    void thePointerAndTheKeyboardMarkFacesAndANameLeadsToItsPortrait() {
-        try (BrowserSession session = openViewer(Screen.DESKTOP)) {
+    void thePointerTheKeyboardAndAButtonMarkFacesAndANameLeadsToItsPortrait() {
+        try (BrowserSession session = openViewer()) {
             Locator faces = session.page.getByTestId("face");
             assertThat(faces).hasCount(0);
             BoundingBox photo = session.byTestId("large-photo").boundingBox();
@@ -75,19 +75,16 @@ class PhotoFacesPageIT extends BrowserTestCase {
             session.page.keyboard().press("f");
             assertThat(faces).hasCount(2);
             session.assertAccessible();
+            session.page.keyboard().press("f");
+            assertThat(faces).hasCount(1);
+
+            session.showOn(Screen.PHONE).byTestId("show-faces").click();
+            assertThat(faces).hasText(new String[] {"Maja Holm", "Ole <b>"});
 
             names.first().click();
             assertThat(session.byTestId("person").getByTestId("portrait")).isVisible();
             session.go("#/people");
             assertThat(session.byTestId("contact").getByTestId("portrait")).isVisible();
-        }
-    }
-
-    @Test
-    void aButtonMarksThemOnAPhone() {
-        try (BrowserSession session = openViewer(Screen.PHONE)) {
-            session.byTestId("show-faces").click();
-            assertThat(session.page.getByTestId("face")).hasText(new String[] {"Maja Holm", "Ole <b>"});
         }
     }
 }

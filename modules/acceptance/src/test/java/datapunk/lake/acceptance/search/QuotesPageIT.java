@@ -63,60 +63,61 @@ class QuotesPageIT extends BrowserTestCase {
     }
 
     @Test
-    void theResultsDoNotWaitForThePassages() {
+    void passagesAreShownFollowedAndHidden() {
         try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/search");
-            List<Route> held = new ArrayList<>();
-            session.page.route("**/api/search/quotes", held::add);
-            session.page.evaluate("hash => location.hash = hash", toAddress("What is my chess club number?"));
-            assertThat(session.byTestId("find").first()).containsText("Welcome");
-            session.page.waitForCondition(() -> !held.isEmpty());
-            assertThat(session.byTestId("quotes")).hasCount(0);
-            held.forEach(Route::resume);
-            assertThat(session.byTestId("quotes").locator("h2")).hasText("Passages");
-            assertThat(session.byTestId("quote").first()).containsText(MEMBERSHIP);
-            assertThat(session.byTestId("not-understood")).hasCount(0);
-            session.checkPage("quotes");
+            theResultsDoNotWaitForThePassages(session);
+            eachPassageOpensItsPlaceInItsRecord(session.showOn(Screen.PHONE));
+            aHiddenNoteIsNoLongerQuoted(session.showOn(Screen.DESKTOP));
         }
     }
 
-    @Test
-    void eachPassageOpensItsPlaceInItsRecord() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            follow(session, "What is my membership number?");
-            assertMarked(session, MEMBERSHIP);
-            session.checkPage("quote-in-email");
-            session.page.goBack();
-            session.awaitIdle().checkPage("quotes-on-phone");
-
-            follow(session, "How long is the warranty?");
-            Locator marks = session.page.frameLocator("[data-testid=mail-html]").locator("mark");
-            assertThat(marks).hasText(new String[] {"The warranty lasts", "18 months", "."});
-            assertThat(marks.first()).isInViewport();
-
-            follow(session, "Where is the spare key?");
-            assertMarked(session, "The spare key is under the mat");
-            session.screenshot("quote-in-chat");
-
-            follow(session, "Which carriage has my berth?");
-            assertMarked(session, "Your berth is in carriage 12.");
-            assertThat(session.byTestId("document-page")).hasAttribute("aria-label", "Page 2");
-            session.checkPage("quote-in-document");
-            session.page.keyboard().press("Escape");
-            assertThat(session.byTestId("document-viewer")).hasCount(0);
-            assertEquals(toAddress("Which carriage has my berth?"), session.hash());
-        }
+    private static void theResultsDoNotWaitForThePassages(BrowserSession session) {
+        session.go("#/search");
+        List<Route> held = new ArrayList<>();
+        session.page.route("**/api/search/quotes", held::add);
+        session.page.evaluate("hash => location.hash = hash", toAddress("What is my chess club number?"));
+        assertThat(session.byTestId("find").first()).containsText("Welcome");
+        session.page.waitForCondition(() -> !held.isEmpty());
+        assertThat(session.byTestId("quotes")).hasCount(0);
+        held.forEach(Route::resume);
+        session.page.unroute("**/api/search/quotes");
+        assertThat(session.byTestId("quotes").locator("h2")).hasText("Passages");
+        assertThat(session.byTestId("quote").first()).containsText(MEMBERSHIP);
+        assertThat(session.byTestId("not-understood")).hasCount(0);
+        session.checkPage("quotes");
     }
 
-    @Test
-    void aHiddenNoteIsNoLongerQuoted() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            follow(session, "which locker is mine");
-            assertMarked(session, "The locker is number 77.");
-            assertThat(session.byTestId("quote")).hasCount(1);
-            session.checkPage("quote-in-note");
-            session.byTestId("hide-item").click();
-            assertThat(session.byTestId("quotes")).hasCount(0);
-        }
+    private static void eachPassageOpensItsPlaceInItsRecord(BrowserSession session) {
+        follow(session, "What is my membership number?");
+        assertMarked(session, MEMBERSHIP);
+        session.checkPage("quote-in-email");
+        session.page.goBack();
+        session.awaitIdle().checkPage("quotes-on-phone");
+
+        follow(session, "How long is the warranty?");
+        Locator marks = session.page.frameLocator("[data-testid=mail-html]").locator("mark");
+        assertThat(marks).hasText(new String[] {"The warranty lasts", "18 months", "."});
+        assertThat(marks.first()).isInViewport();
+
+        follow(session, "Where is the spare key?");
+        assertMarked(session, "The spare key is under the mat");
+        session.screenshot("quote-in-chat");
+
+        follow(session, "Which carriage has my berth?");
+        assertMarked(session, "Your berth is in carriage 12.");
+        assertThat(session.byTestId("document-page")).hasAttribute("aria-label", "Page 2");
+        session.checkPage("quote-in-document");
+        session.page.keyboard().press("Escape");
+        assertThat(session.byTestId("document-viewer")).hasCount(0);
+        assertEquals(toAddress("Which carriage has my berth?"), session.hash());
+    }
+
+    private static void aHiddenNoteIsNoLongerQuoted(BrowserSession session) {
+        follow(session, "which locker is mine");
+        assertMarked(session, "The locker is number 77.");
+        assertThat(session.byTestId("quote")).hasCount(1);
+        session.checkPage("quote-in-note");
+        session.byTestId("hide-item").click();
+        assertThat(session.byTestId("quotes")).hasCount(0);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.acceptance.sharing;
 
+import datapunk.lake.acceptance.support.PhotoLibrary;
 import datapunk.lake.geo.Geodesy;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -39,6 +40,16 @@ final class SharedLife {
             }
         }
         return Files.writeString(folder.resolve("life.csv"), csv);
+    }
+
+    /** Writes the {@link PhotoLibrary} without the years of old photos, which no link covers. */
+    static Path writeLisbonTrip(Path folder) throws IOException {
+        try (var old = Files.newDirectoryStream(PhotoLibrary.write(folder).resolve("Photos"), "old*")) {
+            for (Path sidecar : old) {
+                Files.delete(sidecar);
+            }
+        }
+        return folder;
     }
 
     private static double ramp(int minute, int from, int to) {

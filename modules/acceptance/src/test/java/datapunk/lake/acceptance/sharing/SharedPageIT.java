@@ -9,7 +9,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Request;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
-import datapunk.lake.acceptance.support.PhotoLibrary;
 import datapunk.lake.acceptance.support.Screen;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShareClient;
@@ -47,7 +46,7 @@ class SharedPageIT extends BrowserTestCase {
     void fill(@TempDir Path folder) throws IOException {
         client = lake.newClient();
         shares = new ShareClient(client);
-        lake.load(PhotoLibrary.write(folder));
+        lake.load(SharedLife.writeLisbonTrip(folder));
     }
 
     @AfterAll

@@ -13,9 +13,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.acceptance.support.BrowserSession;
 import datapunk.lake.acceptance.support.BrowserTestCase;
-import datapunk.lake.acceptance.support.PhotoLibrary;
 import datapunk.lake.acceptance.support.Screen;
-import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
@@ -54,7 +52,7 @@ class SharingIT extends BrowserTestCase {
                 chat.resolve("00000001-view.jpg"),
                 TestPhoto.at("2021-05-13T10:00:00Z").bytes());
         Files.writeString(folder.resolve("weekends.csv"), listWeekendPoints());
-        lake.load(PhotoLibrary.write(folder));
+        lake.load(SharedLife.writeLisbonTrip(folder));
     }
 
     /** Three more weeks at home, but with each weekend in Leiden and its Saturday afternoon in Haarlem. */
@@ -173,86 +171,87 @@ class SharingIT extends BrowserTestCase {
     }
 
     @Test
-    void aZoneThatALinkDependsOnIsTurnedOffOnlyAfterConfirmation() {
+    void zonesAreEditedAndALivePositionIsShared() {
         try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/day/2021-05-03").button("Share this day").click();
-            session.awaitText("everything on these days is inside your privacy zones");
-            session.button("Preview").press("ArrowRight");
-            session.page.getByLabel("Password").fill("correct horse");
-            session.checkPage("share-dialog-phone");
-            assertEquals(401, visit(session, createLink(session)).status());
-            assertEquals("#/day/2021-05-03", session.hash());
-
-            Locator home = named(session.go("#/zones"), AriaRole.SWITCH, HOME);
-            session.checkPage("zones-phone");
-            home.click();
-            session.awaitText("You have 1 active link.");
-            session.button("Cancel").click();
-            assertThat(home).isChecked();
-            home.click();
-            session.byTestId("confirm").click();
-            assertThat(home).not().isChecked();
-
-            session.go("#/sharing").awaitText("a link can reveal where you live");
-            session.checkPage("sharing-phone");
-            session.button("Preview").click();
-            assertThat(session.byTestId("preview")).containsText("Utrecht");
-            session.button("Close preview").click();
-            revoke(session);
-            session.button("Share a day or trip").click();
-            assertThat(session.byTestId("share-dialog")).containsText("a link can reveal where you live");
-            session.byTestId("share-dialog").getByText("Edit privacy zones").click();
-            home.click();
-            assertThat(home).isChecked();
+            aZoneThatALinkDependsOnIsTurnedOffOnlyAfterConfirmation(session);
+            aZoneIsAddedByKeyboardChangedAndDeleted(session);
+            theLivePositionOfADeviceIsShared(session);
         }
     }
 
-    @Test
-    void aZoneIsAddedByKeyboardChangedAndDeleted() {
-        try (BrowserSession session = open(Screen.DESKTOP.light())) {
-            session.go("#/zones").button("Add a zone").press("Enter");
-            session.page.keyboard().type(NAME);
-            session.page.getByLabel("Latitude").fill("47.37");
-            session.page.getByLabel("Longitude").fill("8.54");
-            session.page.getByLabel("Radius").fill("450");
-            session.page.keyboard().press("Enter");
-            Locator row = named(session, AriaRole.LINK, NAME);
-            assertThat(row).containsText("0.3");
+    private void aZoneThatALinkDependsOnIsTurnedOffOnlyAfterConfirmation(BrowserSession session) {
+        session.go("#/day/2021-05-03").button("Share this day").click();
+        session.awaitText("everything on these days is inside your privacy zones");
+        session.button("Preview").press("ArrowRight");
+        session.page.getByLabel("Password").fill("correct horse");
+        session.checkPage("share-dialog-phone");
+        assertEquals(401, visit(session, createLink(session)).status());
+        assertEquals("#/day/2021-05-03", session.hash());
 
-            row.click();
-            session.page.getByLabel("Name").fill("Hotel");
-            session.byTestId("simple-map").click(new Locator.ClickOptions().setPosition(100, 100));
-            assertTrue(Double.parseDouble(session.page.getByLabel("Latitude").inputValue()) > 47.37);
-            session.checkPage("zone-form");
-            session.button("Save").click();
-            named(session, AriaRole.LINK, "Hotel").click();
-            session.button("Delete").click();
-            session.byTestId("confirm").click();
-            assertThat(session.page.getByTestId("zone")).hasCount(1);
+        Locator home = named(session.go("#/zones"), AriaRole.SWITCH, HOME);
+        session.checkPage("zones-phone");
+        home.click();
+        session.awaitText("You have 1 active link.");
+        session.button("Cancel").click();
+        assertThat(home).isChecked();
+        home.click();
+        session.byTestId("confirm").click();
+        assertThat(home).not().isChecked();
 
-            named(session, AriaRole.LINK, HOME).click();
-            session.awaitText("It can be turned off, but not deleted.");
-            assertThat(session.page.getByLabel("Latitude")).hasCount(0);
-        }
+        session.go("#/sharing").awaitText("a link can reveal where you live");
+        session.checkPage("sharing-phone");
+        session.button("Preview").click();
+        assertThat(session.byTestId("preview")).containsText("Utrecht");
+        session.button("Close preview").click();
+        revoke(session);
+        session.button("Share a day or trip").click();
+        assertThat(session.byTestId("share-dialog")).containsText("a link can reveal where you live");
+        session.byTestId("share-dialog").getByText("Edit privacy zones").click();
+        home.click();
+        assertThat(home).isChecked();
     }
 
-    @Test
-    void theLivePositionOfADeviceIsShared() {
-        try (LakeClient client = lake.newClient();
-                BrowserSession session = open(Screen.PHONE.dark())) {
-            String key = client.devices("POST", "", JsonObject.of("name", "Pixel", "app", "api"))
-                    .getString("key");
-            session.go("#/devices/pixel").button("Share live position").click();
-            session.awaitText("Visitors would see no position right now");
-            session.page.getByLabel("Expires after").selectOption("15");
-            session.checkPage("share-live-phone");
-            String url = createLink(session);
-            var point = JsonObject.of("time", Instant.now().toString(), "lon", 12.57, "lat", 55.68);
-            session.push(key, point.encode());
-            Await.until(
-                    "the position is shared", () -> visit(session, url).text().contains("55.68"));
-            assertThat(session.go("#/sharing").byTestId("share-link")).containsText("Pixel");
-            revoke(session);
-        }
+    private static void aZoneIsAddedByKeyboardChangedAndDeleted(BrowserSession session) {
+        session.showOn(Screen.DESKTOP.light());
+        session.go("#/zones").button("Add a zone").press("Enter");
+        session.page.keyboard().type(NAME);
+        session.page.getByLabel("Latitude").fill("47.37");
+        session.page.getByLabel("Longitude").fill("8.54");
+        session.page.getByLabel("Radius").fill("450");
+        session.page.keyboard().press("Enter");
+        Locator row = named(session, AriaRole.LINK, NAME);
+        assertThat(row).containsText("0.3");
+
+        row.click();
+        session.page.getByLabel("Name").fill("Hotel");
+        session.byTestId("simple-map").click(new Locator.ClickOptions().setPosition(100, 100));
+        assertTrue(Double.parseDouble(session.page.getByLabel("Latitude").inputValue()) > 47.37);
+        session.checkPage("zone-form");
+        session.button("Save").click();
+        named(session, AriaRole.LINK, "Hotel").click();
+        session.button("Delete").click();
+        session.byTestId("confirm").click();
+        assertThat(session.page.getByTestId("zone")).hasCount(1);
+
+        named(session, AriaRole.LINK, HOME).click();
+        session.awaitText("It can be turned off, but not deleted.");
+        assertThat(session.page.getByLabel("Latitude")).hasCount(0);
+    }
+
+    private void theLivePositionOfADeviceIsShared(BrowserSession session) {
+        session.showOn(Screen.PHONE.dark());
+        String key = lake.client
+                .devices("POST", "", JsonObject.of("name", "Pixel", "app", "api"))
+                .getString("key");
+        session.go("#/devices/pixel").button("Share live position").click();
+        session.awaitText("Visitors would see no position right now");
+        session.page.getByLabel("Expires after").selectOption("15");
+        session.checkPage("share-live-phone");
+        String url = createLink(session);
+        var point = JsonObject.of("time", Instant.now().toString(), "lon", 12.57, "lat", 55.68);
+        session.push(key, point.encode());
+        Await.until("the position is shared", () -> visit(session, url).text().contains("55.68"));
+        assertThat(session.go("#/sharing").byTestId("share-link")).containsText("Pixel");
+        revoke(session);
     }
 }

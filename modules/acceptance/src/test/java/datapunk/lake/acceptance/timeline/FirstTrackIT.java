@@ -62,17 +62,15 @@ class FirstTrackIT extends BrowserTestCase {
             assertTrue(rows.get(2).contains("18:20"), rows::toString);
             session.assertAccessible();
             session.screenshot("day-of-a-walk");
+            pageAndTerminalAgreeOnDaysWithoutAMove(session);
         }
     }
 
-    @Test
-    void pageAndTerminalAgreeOnDaysWithoutAMove() {
+    private void pageAndTerminalAgreeOnDaysWithoutAMove(BrowserSession session) {
         assertEquals(List.of("Saturday, 13 December 2025: 1 point, but no stay or move."), terminal("2025-12-13"));
         assertEquals(List.of("No location data for Sunday, 7 December 2025."), terminal("2025-12-07"));
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/day/2025-12-13").awaitText("1 point, but no stay or move.");
-            session.go("#/day/2025-12-07").awaitText("No location data for this day.");
-        }
+        session.go("#/day/2025-12-13").awaitText("1 point, but no stay or move.");
+        session.go("#/day/2025-12-07").awaitText("No location data for this day.");
     }
 
     @Test
