@@ -36,7 +36,7 @@ class EditingPageIT extends BrowserTestCase {
 
     @Test
     void pointsAreSelectedExcludedAndRestored() {
-        try (BrowserSession session = openWithWebGl(Screen.DESKTOP.light())) {
+        try (BrowserSession session = openWithCoarseWebGl(Screen.DESKTOP.light())) {
             session.go(DAY).awaitText("6 points ignored. Too far from the neighbouring points");
             session.awaitTrue("() => window.lakeMap?.getZoom() > 9");
             session.screenshot("edit-day");

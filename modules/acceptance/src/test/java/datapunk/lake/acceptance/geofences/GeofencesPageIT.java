@@ -120,7 +120,7 @@ class GeofencesPageIT extends BrowserTestCase {
 
     @Test
     void aRefusedPolygonIsKeptUntilItIsCorrected() {
-        try (BrowserSession session = openWithWebGl(SMALL).expecting("status of 400")) {
+        try (BrowserSession session = openWithCoarseWebGl(SMALL).expecting("status of 400")) {
             var mouse = new MapPointer(session);
             session.go("#/geofences").button("New polygon").click();
             field(session, "Name").fill(NAME);

@@ -40,7 +40,7 @@ class DroppedFileIT extends BrowserTestCase {
     @Test
     void aDroppedTakeoutIsShownAndTakenBackAndAnUnsupportedFileIsNamed(@TempDir Path folder) throws IOException {
         Path takeout = takeout(folder.resolve("takeout-20260101T000000Z-001.zip"));
-        try (BrowserSession session = signedIn(openWithWebGl(Screen.DESKTOP))) {
+        try (BrowserSession session = signedIn(openWithCoarseWebGl(Screen.DESKTOP))) {
             session.go("#/add").drop(takeout);
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=done]")

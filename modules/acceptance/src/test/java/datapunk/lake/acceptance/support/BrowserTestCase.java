@@ -109,6 +109,13 @@ public abstract class BrowserTestCase {
                 : sessions.getLast().fixDate();
     }
 
+    /** The same with a sixteenth of the map's pixels, which is much faster. The layout and the features stay. */
+    protected BrowserSession openWithCoarseWebGl(Screen screen) {
+        BrowserSession session = openWithWebGl(screen);
+        session.page.addInitScript("Object.defineProperty(window, 'devicePixelRatio', { value: 0.25 })");
+        return session;
+    }
+
     private void dispose(List<BrowserSession> ended) {
         sessions.removeAll(ended);
         Assertions.assertAll(ended.stream().map(session -> session::dispose));
