@@ -156,7 +156,7 @@ class BackupIT {
     @Test
     void aLakeOnADatabaseOfThePersonIsRestoredIntoAnEmptyOneOnly() throws IOException {
         Path records = Takeout.file(folder.resolve("records.json"), Takeout.records(0, 500));
-        TestDatabase first = TestServers.database();
+        TestDatabase first = LakeUnderTest.newDatabase();
         List<String> before;
         try (var lake = LakeUnderTest.over(first, data());
                 var program = new LakeProgram(data(), first.url())) {

@@ -129,14 +129,19 @@ class ReplicationIT {
     }
 
     @Test
-    void afterAFailoverThatDiscardedCommitsNothingServesThem() throws IOException {
+    void aCancelledCommitIsNotAcknowledgedAndADiscardedOneIsNotServed() throws IOException {
+        assertCancelledCommitIsNeverAcknowledged();
+        assertNothingServesWhatAFailoverDiscarded();
+    }
+
+    private void assertNothingServesWhatAFailoverDiscarded() throws IOException {
         lake.load(mail("tulips"));
         postgres.stopStandby();
         postgres.execute("alter system reset synchronous_standby_names");
         postgres.execute("select pg_reload_conf()");
         lake.load(mail("quokka"));
-        assertEquals(200, send(1).statusCode());
-        assertEquals(2, points());
+        assertEquals(200, send(2).statusCode());
+        assertEquals(3, points());
         Await.until("it is indexed", () -> found("quokka") == 1);
         String tag = http.send(lake.request("/api/summary"))
                 .headers()
@@ -146,9 +151,9 @@ class ReplicationIT {
 
         postgres.failOver();
 
-        Await.until("a point is accepted", () -> send(2).statusCode() == 200);
-        assertEquals(200, send(3).statusCode());
-        assertEquals(3, points());
+        Await.until("a point is accepted", () -> send(3).statusCode() == 200);
+        assertEquals(200, send(4).statusCode());
+        assertEquals(4, points());
         assertEquals(
                 200,
                 http.send(lake.request("/api/summary").header("If-None-Match", tag))
@@ -222,8 +227,7 @@ class ReplicationIT {
                         "select count(*)" + ReplicatedPostgres.WAITING + " and application_name = 'lake-tail'"));
     }
 
-    @Test
-    void aPointWhoseCommitIsCancelledIsNeverAcknowledged() {
+    private void assertCancelledCommitIsNeverAcknowledged() {
         postgres.stopStandby();
         var sending = CompletableFuture.supplyAsync(() -> send(1));
         while (!sending.isDone()) {

@@ -8,6 +8,7 @@ import datapunk.lake.acceptance.support.DatabaseContent;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
 import datapunk.lake.acceptance.support.Takeout;
+import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.client.SelectionClient;
 import datapunk.lake.testkit.Await;
 import datapunk.lake.testkit.TestDatabase;
@@ -44,9 +45,13 @@ class SelectCommandIT {
             LakeUnderTest.awaitEnd(
                     lake.client(),
                     lake.client().startImportOf(List.of(file.toString()), List.of(), Map.of(), Optional.of(false)));
-            Await.until(
+            var search = new SearchClient(lake.client());
+            Await.valueWithBackoff(
                     "the chat is indexed",
-                    () -> program.run("search", "--kind=chat", "--json").json().getInteger("total") == 1_500);
+                    () -> Optional.of(search.search(JsonObject.of("kind", "chat")))
+                            .filter(page -> page.getInteger("total") == 1_500));
+            assertEquals(
+                    1_500, program.run("search", "--kind=chat", "--json").json().getInteger("total"));
             assertPrints(0, "300  other messages in the same conversations", program.run("select", "search", "quince"));
             String id =
                     program.run("select", "search", "quince", "--json").json().getString("id");
@@ -65,7 +70,7 @@ class SelectCommandIT {
             }
             assertEquals(500, DatabaseContent.number(database, "select count(*) from item"));
 
-            try (var _ = program.up()) {
+            try (var _ = LakeUnderTest.over(database, folder.resolve("data"))) {
                 Await.until(
                         "the deletion has ended",
                         () -> program.run("select").out().contains("Deleted: 1,200 items."));

@@ -127,15 +127,22 @@ class CliIT {
     }
 
     @Test
-    void anImportWaitsForALakeThatIsStarting() {
+    void anImportWaitsForALakeThatStartsDespiteAnInvalidCacheSetting() {
         Path data = folder.resolve("data");
+        Path output = folder.resolve("up.txt");
         try (var program = new LakeProgram(data, LakeUnderTest.newDatabase().url())) {
-            Process up = program.begin("up");
+            Process up =
+                    program.withVariable("LAKE_CACHE_TILES_POLICY", "belady").begin(output, "up");
             Await.until("the lake begins to start", () -> Files.exists(data.resolve("lock")));
+
             var imported = program.run("import", good().toString());
+
             assertEquals(0, imported.code(), imported::toString);
             assertFalse(imported.out().contains("Starting one"), imported::out);
             assertTrue(up.isAlive());
+            assertTrue(LakeProgram.text(output).contains("Notice: lake.cache.tiles.policy must be one of"));
+            JsonArray notices = program.run("cache", "--json").json().getJsonArray("notices");
+            assertEquals(1, notices.size(), notices::encode);
         }
     }
 
@@ -236,20 +243,6 @@ class CliIT {
             var off = program.run("cache", "warming", "off", "--json");
             assertEquals(0, off.code(), off::toString);
             assertTrue(off.json().containsKey("control"), off::toString);
-        }
-    }
-
-    @Test
-    void anInvalidCacheSettingIsReportedAndTheLakeStarts() {
-        Path data = folder.resolve("data");
-        TestDatabase database = LakeUnderTest.newDatabase();
-        try (var program = new LakeProgram(data, database.url())) {
-            program.withVariable("LAKE_PORT", "0").withVariable("LAKE_CACHE_TILES_POLICY", "belady");
-            try (var lake = program.up()) {
-                assertTrue(LakeProgram.text(lake.output()).contains("Notice: lake.cache.tiles.policy must be one of"));
-                JsonArray notices = lake.client().cache().getJsonArray("notices");
-                assertEquals(1, notices.size(), notices::encode);
-            }
         }
     }
 

@@ -40,12 +40,14 @@ class CrashIT {
 
     private static Path takeout;
     private static TestDatabase calm;
+    private static LakeProgram calmProgram;
+    private static LakeProgram.ServingLake calmLake;
     private static JsonObject calmLedger;
     private static List<String> calmContent;
     private static List<String> empty;
     private static long millis;
 
-    /** Runs the import once without a crash, for its result and its duration. */
+    /** Runs the import once without a crash, for its result and its duration. The test of an undo kills this lake. */
     @BeforeAll
     static void importUndisturbed() {
         takeout = Takeout.zip(
@@ -59,19 +61,19 @@ class CrashIT {
                 "Takeout/Location History (Timeline)/Records.json",
                 Takeout.records(RECORDS - 600, RECORDS + 900));
         calm = LakeUnderTest.newDatabase();
-        try (var program = new LakeProgram(folder.resolve("calm"), calm.url());
-                var lake = program.up()) {
-            empty = DatabaseContent.of(calm);
-            long begun = System.nanoTime();
-            calmLedger = LakeUnderTest.awaitEnd(lake.client(), lake.client().startImport(List.of(takeout)));
-            millis = (System.nanoTime() - begun) / 1_000_000;
-            calmContent = DatabaseContent.of(calm);
-        }
+        calmProgram = new LakeProgram(folder.resolve("calm"), calm.url());
+        calmLake = calmProgram.up();
+        empty = DatabaseContent.of(calm);
+        long begun = System.nanoTime();
+        calmLedger = LakeUnderTest.awaitEnd(calmLake.client(), calmLake.client().startImport(List.of(takeout)));
+        millis = (System.nanoTime() - begun) / 1_000_000;
+        calmContent = DatabaseContent.of(calm);
         assertEquals("done", calmLedger.getString("status"));
     }
 
     @AfterAll
     static void forget() {
+        calmProgram.close();
         calmContent = List.of();
     }
 
@@ -89,11 +91,12 @@ class CrashIT {
                 }
                 next.killAfter(random.nextLong(millis));
             }
-            try (var last = program.up()) {
-                JsonObject ledger = LakeUnderTest.awaitEnd(last.client(), id);
+            try (var last = LakeUnderTest.over(database, folder.resolve("killed"))) {
+                JsonObject ledger = last.awaitEnd(id);
+
                 assertEquals(Balance.of(calmLedger), Balance.of(ledger), () -> "seed " + SEED);
                 assertEquals(calmContent, DatabaseContent.of(database), () -> "seed " + SEED);
-                assertEquals(1, last.client().imports().size());
+                assertEquals(1, last.client.imports().size());
             }
         }
     }
@@ -203,26 +206,21 @@ class CrashIT {
 
     @Test
     void aKilledUndoIsDoneCompletelyOrNotAtAll() {
-        var random = new Random(SEED);
-        TestDatabase database = LakeUnderTest.newDatabase();
-        try (var program = new LakeProgram(folder.resolve("undone"), database.url())) {
-            LakeProgram.ServingLake first = program.up();
-            String id = first.client().startImport(List.of(takeout));
-            LakeUnderTest.awaitEnd(first.client(), id);
-            assertEquals(calmContent, DatabaseContent.of(database));
-            Thread undoing = Thread.ofVirtual().start(() -> undo(first.client(), id));
-            first.killAfter(random.nextLong(Math.max(2, millis / 4)));
-            join(undoing);
-            try (var second = program.up()) {
-                String status = second.client().ledger(id).getString("status");
-                assertTrue(List.of("done", "undone").contains(status), status);
-                second.client().undo(id);
-                assertEquals(empty, DatabaseContent.of(database), () -> "status was " + status + ", seed " + SEED);
-                JsonObject again =
-                        LakeUnderTest.awaitEnd(second.client(), second.client().startImport(List.of(takeout)));
-                assertEquals(Balance.of(calmLedger), Balance.of(again));
-                assertEquals(calmContent, DatabaseContent.of(database), () -> "seed " + SEED);
-            }
+        String id = calmLedger.getString("id");
+
+        Thread undoing = Thread.ofVirtual().start(() -> undo(calmLake.client(), id));
+        calmLake.killAfter(new Random(SEED).nextLong(Math.max(2, millis / 4)));
+        join(undoing);
+
+        try (var second = LakeUnderTest.over(calm, folder.resolve("calm"))) {
+            String status = second.client.ledger(id).getString("status");
+            assertTrue(List.of("done", "undone").contains(status), status);
+            second.client.undo(id);
+            assertEquals(empty, DatabaseContent.of(calm), () -> "status was " + status + ", seed " + SEED);
+
+            JsonObject again = second.loadWithoutSettling(takeout);
+            assertEquals(Balance.of(calmLedger), Balance.of(again));
+            assertEquals(calmContent, DatabaseContent.of(calm), () -> "seed " + SEED);
         }
     }
 
