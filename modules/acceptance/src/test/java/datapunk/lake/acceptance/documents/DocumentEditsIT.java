@@ -139,7 +139,13 @@ final class DocumentEditsIT {
     }
 
     @Test
-    void aNameDatesADocumentAndItsTextOnlySuggests() {
+    void documentsAreDatedAndOnlyValidEditsChangeThemUntilTheyAreUndone() {
+        assertANameDatesAndATextOnlySuggests();
+        assertInvalidEditsAndThoseOfOthersAreRefused();
+        assertListsAndSearchFollowAnEditAndItsUndo();
+    }
+
+    private void assertANameDatesAndATextOnlySuggests() {
         assertEquals(IMPORTED, describe(""));
         assertEquals("2022-12-31", readSuggestion("letter.txt"));
         assertNull(readSuggestion("lease.pdf"), "it already has that date");
@@ -147,8 +153,7 @@ final class DocumentEditsIT {
         assertEquals(List.of(), search("insurance+in+2024"));
     }
 
-    @Test
-    void listsAndSearchFollowAnEditUntilItIsUndone() {
+    private void assertListsAndSearchFollowAnEditAndItsUndo() {
         String ofBill = editLetterAndBill();
         assertEquals(EDITED, describe(""));
         assertEquals(
@@ -255,8 +260,7 @@ final class DocumentEditsIT {
         return new MemberLake(lake).send(secret, "POST", "/api/corrections", body);
     }
 
-    @Test
-    void invalidEditsAndThoseOfOthersAreRefused() {
+    private void assertInvalidEditsAndThoseOfOthersAreRefused() {
         String id = findId("bill.pdf");
         var valid = JsonObject.of("kind", "name-document", "document", id, "name", "Mine");
         for (JsonObject change : List.of(

@@ -56,11 +56,10 @@ final class Acquaintances {
                         "BEGIN:VCARD\nVERSION:3.0\nFN:Maja Vexholm\nEMAIL:maja@example.org\nEND:VCARD\n"));
     }
 
-    /** Uploads each of these files as an import of its own. */
+    /** Uploads these files in one import. */
     static void upload(LakeUnderTest lake, Path folder) throws IOException {
-        for (Path file : write(folder)) {
-            new LakeHttp(lake).upload(new LakeHttp.Upload(file));
-        }
+        new LakeHttp(lake)
+                .upload(write(folder).stream().map(LakeHttp.Upload::new).toArray(LakeHttp.Upload[]::new));
         lake.settle();
     }
 }

@@ -148,7 +148,10 @@ class DeletedTextIT {
 
     @Test
     void aPersonLeavesNeitherTextNorName() throws IOException {
-        Acquaintances.upload(lake, folder);
+        for (Path file : Acquaintances.write(folder)) {
+            http.upload(new LakeHttp.Upload(file));
+        }
+        lake.settle();
         post("/api/corrections", new JsonObject("""
                 {"corrections": [{"kind": "link-person", "person": "maja@example.org", "other": "whatsapp:Maja Vexholm"}]}
                 """));

@@ -9,6 +9,7 @@ import datapunk.lake.acceptance.support.LakeHttp;
 import datapunk.lake.acceptance.support.LakeHttp.Upload;
 import datapunk.lake.acceptance.support.LakeProgram;
 import datapunk.lake.acceptance.support.LakeUnderTest;
+import datapunk.lake.acceptance.support.PackageLake;
 import datapunk.lake.acceptance.support.Takeout;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.output.DeletionText;
@@ -57,7 +58,7 @@ class DeletionIT {
 
     @BeforeEach
     void start() {
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        lake = PackageLake.newAccount();
         http = new LakeHttp(lake);
     }
 
@@ -122,7 +123,7 @@ class DeletionIT {
 
     /** The stored originals, by the names of the test's files with the same bytes, or else "rewritten". */
     private List<String> stored() {
-        try (Stream<Path> files = Files.walk(folder.resolve("data/uploads"));
+        try (Stream<Path> files = Files.walk(lake.dataFolder().resolve("uploads/" + lake.readAccountId()));
                 Stream<Path> sources = Files.list(folder)) {
             Map<String, String> names = new HashMap<>();
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
@@ -168,6 +169,10 @@ class DeletionIT {
 
     @Test
     void aKeptTakeoutIsNamedUntilTheUserDropsIt() throws IOException {
+        // It compares whole tables.
+        lake.close();
+        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        http = new LakeHttp(lake);
         Path takeout = takeout();
         String id = http.upload(new Upload(takeout)).getString("id");
         List<String> before = lake.content();
@@ -216,9 +221,7 @@ class DeletionIT {
                         "select count(*) from item where geom is not null or attributes::text ~ 'itude|35[.]3'"));
     }
 
-    @Test
-    void anotherAccountSeesAndRemovesNothingOfMine() throws IOException {
-        http.upload(new Upload(takeout()));
+    private void assertAnotherAccountSeesAndRemovesNothing() {
 
         try (var other = new LakeClient(lake.request("").build().uri(), lake.createAccount())) {
             assertEquals(Optional.empty(), other.zoneAt(LocalDateTime.of(2019, 10, 12, 18, 30)));
@@ -230,8 +233,9 @@ class DeletionIT {
     }
 
     @Test
-    void undoingADeletionLetsTheKeptOriginalBringEverythingBack() throws IOException {
+    void onlyItsAccountDeletesAndAnUndoLetsTheKeptOriginalBringEverythingBack() throws IOException {
         String id = http.upload(new Upload(takeout())).getString("id");
+        assertAnotherAccountSeesAndRemovesNothing();
         var corrections =
                 JsonObject.of("corrections", JsonArray.of(deletion("keep").put("kind", "delete")));
         var made = new JsonObject(http.post("/api/corrections", corrections).body());
@@ -241,7 +245,10 @@ class DeletionIT {
         lake.awaitEnd(lake.client.reread(id, false, List.of()));
         assertEquals(120, lake.client.summary().getLong("fixes"));
         assertTrue(http.text(ENTRIES).contains(PHOTO_LATITUDE));
-        assertEquals(2, DatabaseContent.number(lake.database(), "select count(*) from item"));
+        assertEquals(
+                2,
+                DatabaseContent.number(
+                        lake.database(), "select count(*) from item where shard_key = " + lake.readAccountId()));
     }
 
     @Test
@@ -360,15 +367,15 @@ class DeletionIT {
     @Test
     void theCommandTakesTheZoneFromThePointsOfThatDayAlsoWhenNoneIsLeft() {
         lake.load(file("ride.gpx", gpx(START.plusSeconds(600), 20, "")));
-        try (var program =
-                new LakeProgram(folder.resolve("data"), lake.database().url()).withVariable("TZ", "UTC")) {
-            var preview = program.run("delete", "2019-10-12", "18:00", "19:00");
+        String account = "--account=" + lake.readAccountId();
+        try (var program = new LakeProgram(lake.dataFolder(), lake.database().url()).withVariable("TZ", "UTC")) {
+            var preview = program.run("delete", "2019-10-12", "18:00", "19:00", account);
             assertEquals(1, preview.code());
             assertTrue(
                     preview.out().contains("(Asia/Tokyo)") && preview.out().contains("20 points"), preview::toString);
             assertEquals(20, lake.client.summary().getLong("fixes"));
 
-            var deleted = program.run("delete", "2019-10-12", "18:00", "19:00", "--yes", "--json");
+            var deleted = program.run("delete", "2019-10-12", "18:00", "19:00", account, "--yes", "--json");
             assertEquals(20, deleted.json().getLong("observations"), deleted::toString);
             assertEquals(START.toString(), deleted.json().getString("start"));
             assertEquals(

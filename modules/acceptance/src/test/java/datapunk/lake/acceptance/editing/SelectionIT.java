@@ -68,8 +68,12 @@ class SelectionIT {
         return ApiAccount.list(search("q=" + word + "+"), "results", "id").getFirst();
     }
 
+    private LakeHttp.Upload write(String name, String text) {
+        return new LakeHttp.Upload(Takeout.file(folder.resolve(name), text));
+    }
+
     private void upload(String name, String text) throws IOException {
-        http.upload(new LakeHttp.Upload(Takeout.file(folder.resolve(name), text)));
+        http.upload(write(name, text));
     }
 
     private static void assertCounts(String expected, JsonObject selection) {
@@ -81,6 +85,7 @@ class SelectionIT {
     @Test
     void aSearchSelectsOnlyWhatHasEveryWordUnlessMoreIsAskedFor() throws IOException {
         Acquaintances.upload(lake, folder);
+        assertBadRequestsAndReadOnlyKeysAreRefused();
         String search = "'search':{'q':'invoice hotel'}";
         assertEquals(
                 List.of(false, false, true, true),
@@ -99,8 +104,14 @@ class SelectionIT {
     }
 
     @Test
-    void oneStepUndoesWhatASelectionHasHiddenAndNothingElse() throws IOException {
+    void restoringASelectionUndoesWhatOnlyItHasHidden() throws IOException {
         Acquaintances.upload(lake, folder);
+
+        assertSharedItemsStayHiddenUntilBothAreUndone();
+        assertOneStepRestoresNothingElse();
+    }
+
+    private void assertOneStepRestoresNothingElse() {
         List<String> messages = listMessages();
         JsonObject selection = select("{'search':{'kind':'message,chat'}}");
         String hiddenBefore = findId("vexlake");
@@ -118,9 +129,7 @@ class SelectionIT {
         assertEquals(2, api.get("/api/items/removed").getInteger("total"));
     }
 
-    @Test
-    void anItemOfTwoSelectionsStaysHiddenUntilBothAreUndone() throws IOException {
-        Acquaintances.upload(lake, folder);
+    private void assertSharedItemsStayHiddenUntilBothAreUndone() {
         JsonObject hotels = select("{'search':{'q':'hotel'}}");
         JsonObject invoices = select("{'search':{'q':'invoice'}}");
         act(hotels, "hide", "");
@@ -134,9 +143,10 @@ class SelectionIT {
     @Test
     void aPersonHasHiddenRecordsAndPicturesAndIsOfferedAliasesAndMentions() throws IOException {
         Acquaintances.upload(lake, folder);
-        http.upload(new LakeHttp.Upload(new ChatArchives(folder).writeAndroid("Maja")));
-        upload("a.txt", "Ask Maja Vexholm about the key.");
-        upload("b.txt", "Maja has the key.");
+        http.upload(
+                new LakeHttp.Upload(new ChatArchives(folder).writeAndroid("Maja")),
+                write("a.txt", "Ask Maja Vexholm about the key."),
+                write("b.txt", "Maja has the key."));
         json(200, api.send("POST", "/api/items/hide", "{'ids':['" + findId("vexroom") + "']}"));
         JsonObject offered = select("{'person':'Maja Vexholm','exceptKinds':['contact']}");
         assertCounts(
@@ -236,9 +246,7 @@ class SelectionIT {
         assertEquals(3, http.json("/api/search?kind=message,chat,document").getInteger("total"));
     }
 
-    @Test
-    void badRequestsAreRefusedAndAReadOnlyKeyCannotSelect() throws IOException {
-        Acquaintances.upload(lake, folder);
+    private void assertBadRequestsAndReadOnlyKeysAreRefused() {
         Map.of(
                         "{}", "body-malformed",
                         "{'person':'Maja Vexholm','search':{'q':'tent'}}", "body-malformed",

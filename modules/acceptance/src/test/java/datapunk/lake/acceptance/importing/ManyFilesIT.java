@@ -47,12 +47,14 @@ class ManyFilesIT extends BrowserTestCase {
         Locator found = session.page
                 .locator("section[data-testid=ledger][data-status=" + status + "]")
                 .first();
-        found.waitFor();
-        Locator closed = found.locator("[aria-expanded=false]");
-        if (closed.count() > 0) {
-            closed.first().click();
-        }
-        found.getByText(text).first().waitFor();
+        // Until the import has ended, the one before it is the latest.
+        session.page.waitForCondition(() -> {
+            found.locator("[aria-expanded]")
+                    .first()
+                    .evaluateAll("all => all.filter(one => one.ariaExpanded === 'false').forEach(one => one.click())");
+            return found.getByText(text).first().isVisible()
+                    && found.locator("[aria-expanded=true]").count() > 0;
+        });
         return found;
     }
 
@@ -99,46 +101,47 @@ class ManyFilesIT extends BrowserTestCase {
     }
 
     @Test
-    void anEmptyFileAmongOthersIsNamedAndTheOthersAreImported(@TempDir Path folder) throws IOException {
+    void eachImportIsReportedForWhatItsFilesAre(@TempDir Path folder) throws IOException {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            dropAnEmptyFileAmongOthers(session, folder);
+            dropAFolderWithADocument(session, folder);
+            chooseAnArchiveThatIsNotUnderstood(session, folder);
+            dropADayWithoutPositions(session, folder);
+        }
+    }
+
+    private static void dropAnEmptyFileAmongOthers(BrowserSession session, Path folder) throws IOException {
         Path first = track(folder.resolve("a-monday.gpx"), Instant.parse("2024-05-01T07:00:00Z"));
         Path empty = Files.createFile(folder.resolve("b-empty.gpx"));
         Path last = track(folder.resolve("c-tuesday.gpx"), Instant.parse("2024-05-02T07:00:00Z"));
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/add").drop(first, empty, last);
-            Locator ledger = ledger(session, "done", "b-empty.gpx");
-            String said = ledger.innerText();
-            assertTrue(said.contains("The file is empty"), said);
-            assertTrue(said.contains("c-tuesday.gpx"), said);
-        }
+        session.go("#/add").drop(first, empty, last);
+        Locator ledger = ledger(session, "done", "b-empty.gpx");
+        String said = ledger.innerText();
+        assertTrue(said.contains("The file is empty"), said);
+        assertTrue(said.contains("c-tuesday.gpx"), said);
     }
 
-    @Test
-    void aDroppedFolderIsOneImportAndItsOtherFilesAreDocuments(@TempDir Path folder) throws IOException {
+    private static void dropAFolderWithADocument(BrowserSession session, Path folder) throws IOException {
         Path tracks = Files.createDirectories(folder.resolve("walks/2024"));
         track(tracks.resolve("bern.gpx"), Instant.parse("2024-05-05T07:00:00Z"));
         Files.writeString(tracks.resolve("notes.pdf"), "%PDF-1.7 some notes");
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/add").drop(folder.resolve("walks"));
-            Locator ledger = ledger(session, "done", "bern.gpx");
-            assertTrue(ledger.innerText().matches("(?s).*Files in walks\\s+19\\hB, Document.*"), ledger.innerText());
-            assertEquals(0, ledger.getByText("Failed").count());
-        }
+        session.go("#/add").drop(folder.resolve("walks"));
+        Locator ledger = ledger(session, "done", "bern.gpx");
+        assertTrue(ledger.innerText().matches("(?s).*Files in walks\\s+19\\hB, Document.*"), ledger.innerText());
+        assertEquals(0, ledger.getByText("Failed").count());
     }
 
-    @Test
-    void aDayWithoutPositionsShowsWhatWasReadOnIt(@TempDir Path folder) throws IOException {
+    private static void dropADayWithoutPositions(BrowserSession session, Path folder) throws IOException {
         Path history = Files.writeString(folder.resolve("History.json"), """
                 {"Browser History": [
                   {"title": "Tides", "url": "https://example.org/", "time_usec": 1677672000000000},
                   {"title": "Waves", "url": "https://example.org/waves", "time_usec": 1677672000000000}]}
                 """);
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/add").drop(history);
-            ledger(session, "done", "History.json");
-            session.go("#/day/2023-03-01").awaitText("Tides");
-            session.awaitText("Waves");
-            session.awaitText("2 pages and searches");
-        }
+        session.go("#/add").drop(history);
+        ledger(session, "done", "History.json");
+        session.go("#/day/2023-03-01").awaitText("Tides");
+        session.awaitText("Waves");
+        session.awaitText("2 pages and searches");
     }
 
     @Test
@@ -164,22 +167,16 @@ class ManyFilesIT extends BrowserTestCase {
         }
     }
 
-    @Test
-    void anArchiveThatWasNotUnderstoodSaysSoFirst(@TempDir Path folder) throws IOException {
+    private static void chooseAnArchiveThatIsNotUnderstood(BrowserSession session, Path folder) throws IOException {
         Path file = folder.resolve("diary.zip");
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("<b>days.json"));
             zip.write("{\"mood\":3}".getBytes(StandardCharsets.UTF_8));
         }
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/add").byTestId("files").setInputFiles(file);
-            assertEquals(
-                    "Most of this data was not understood.",
-                    ledger(session, "done", "<b>days.json")
-                            .locator("h2")
-                            .first()
-                            .innerText());
-        }
+        session.go("#/add").byTestId("files").setInputFiles(file);
+        assertEquals(
+                "Most of this data was not understood.",
+                ledger(session, "done", "<b>days.json").locator("h2").first().innerText());
     }
 
     /** A zip with a track and much that cannot be compressed. */
