@@ -64,133 +64,159 @@ class PagesIT extends BrowserTestCase {
     }
 
     @Test
-    void pointingAtADayTellsItAndAClickOpensIt() {
+    void aLifeIsExploredWithKeysAndTheMouse() {
         try (BrowserSession session = open(Screen.DESKTOP)) {
-            BoundingBox ribbon = session.go("").byTestId("ribbon").boundingBox();
-            String told = session.byTestId("told").innerText();
-            session.page.mouse().move(ribbon.x + ribbon.width / 2, ribbon.y + ribbon.height / 2);
-            assertNotEquals(told, session.byTestId("told").innerText());
-            assertTrue(session.byTestId("told").innerText().contains("2025"));
-            session.page.mouse().down();
-            session.page.mouse().up();
-            session.awaitTrue("() => location.hash.startsWith('#/day/2025-')");
+            everythingCanBeDoneWithKeys(session);
+            pointingAtADayTellsItAndAClickOpensIt(session);
+            aDraggedPeriodAndTheThemeOutlastAReload(session);
+            playRunsThroughTheDays(session);
+            whatIsTypedIntoTheBarIsFoundWithoutTheMouse(session);
+            aPlaceIsRenamedOnItsDayAndThatIsTakenBack(session);
         }
     }
 
-    @Test
-    void draggingPicksAPeriodThatEverythingFollowsAndTheAddressKeeps() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("").dragRibbon(0.3, 0.6);
-            session.awaitText("Nights in this period");
-            session.page.reload();
-            session.awaitText("Nights in this period");
-            session.byTestId("ribbon").press("Escape");
-            session.awaitTrue("() => !location.hash.includes('from=')");
-        }
+    private static void pointingAtADayTellsItAndAClickOpensIt(BrowserSession session) {
+        BoundingBox ribbon = session.go("#/life").byTestId("ribbon").boundingBox();
+        String told = session.byTestId("told").innerText();
+        session.page.mouse().move(ribbon.x + ribbon.width / 2, ribbon.y + ribbon.height / 2);
+        assertNotEquals(told, session.byTestId("told").innerText());
+        assertTrue(session.byTestId("told").innerText().contains("2025"));
+        session.page.mouse().down();
+        session.page.mouse().up();
+        session.awaitTrue("() => location.hash.startsWith('#/day/2025-')");
+    }
+
+    private static void aDraggedPeriodAndTheThemeOutlastAReload(BrowserSession session) {
+        Locator root = session.go("#/life").page.locator("html");
+        assertEquals("dark", root.getAttribute("data-theme"));
+        session.page.keyboard().press("t");
+        assertEquals("light", root.getAttribute("data-theme"));
+        session.dragRibbon(0.3, 0.6);
+        session.awaitText("Nights in this period");
+
+        session.page.reload();
+        session.awaitText("Nights in this period");
+        assertEquals("light", root.getAttribute("data-theme"));
+        session.byTestId("ribbon").press("Escape");
+        session.awaitTrue("() => !location.hash.includes('from=')");
+    }
+
+    private static void playRunsThroughTheDays(BrowserSession session) {
+        session.go("#/life").byTestId("play").click();
+        session.page.evaluate("() => window.said = new Set()");
+        session.awaitTrue("() => said.add(document.querySelector('[data-testid=told]').textContent).size > 5");
+        session.button("Pause").click();
     }
 
     @Test
-    void playRunsThroughTheDays() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("").byTestId("play").click();
-            session.page.evaluate("() => window.said = new Set()");
-            session.awaitTrue("() => said.add(document.querySelector('[data-testid=told]').textContent).size > 5");
-            session.button("Pause").click();
-        }
-    }
-
-    @Test
-    void aDayTellsItsStoryAndTheNextOneIsOneKeyAway() {
+    void theMapFollowsEachPage() {
         try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
-            session.go("#/day/2025-06-14")
-                    .byTestId("story")
-                    .locator("li")
-                    .nth(2)
-                    .waitFor();
-            session.awaitTrue(WAYS.formatted("ways"));
-            session.page.keyboard().press("ArrowRight");
-            session.awaitTrue("() => location.hash === '#/day/2025-06-15'");
+            theMapZoomsToASelectedStayWhoseTimesCanBeTyped(session);
+            aDayTellsItsStoryAndTheNextOneIsOneKeyAway(session);
+            theMapShowsWaysOrTheDaysOnWhichOnePassed(session);
+            aStreetMapThatIsDroppedIsOnTheMapUntilItIsRemoved(session);
+            aPlaceShowsNoFlightsAndATripLabelsEachTownOnAPhone(session);
         }
     }
 
-    @Test
-    void theLastDayLeadsOnToTodayAndItsCalendarMovesByYears() {
-        try (BrowserSession session = open(Screen.PHONE)) {
-            session.go("#/day/2026-01-10").page.getByLabel("Next day").click();
-            session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
-            session.page.locator("button[title='Choose a date']").click();
-            session.page.getByLabel("Previous year").click();
-            assertThat(session.page.locator(".calendar b")).hasText("January 2025");
-            session.checkPage("day-calendar");
-            session.page.getByLabel("Friday 3 January 2025").click();
-            session.awaitTrue("() => location.hash === '#/day/2025-01-03'");
-            session.page.locator("button[title='Choose a date']").click();
-            session.page.locator(".calendar").getByText("Today").click();
-            session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
-        }
+    private static void aDayTellsItsStoryAndTheNextOneIsOneKeyAway(BrowserSession session) {
+        session.go("#/day/2025-06-14").byTestId("story").locator("li").nth(2).waitFor();
+        session.awaitTrue(WAYS.formatted("ways"));
+        session.page.keyboard().press("ArrowRight");
+        session.awaitTrue("() => location.hash === '#/day/2025-06-15'");
     }
 
     @Test
-    void timesOfATwelveHourClockFitTheirColumn() {
+    void daysAreReadOnAPhone() {
         try (BrowserSession session = open(Screen.PHONE)) {
             session.page.addInitScript("localStorage.setItem('lake-look', '{\"hour12\":true}')");
-            session.go("#/day/2025-05-18")
-                    .byTestId("story")
-                    .getByText("12:00 am")
-                    .first()
-                    .waitFor();
-            session.screenshot("day-twelve-hours");
-            assertEquals(
-                    0,
-                    session.number("() => [...document.querySelectorAll('[data-testid=story] time')]"
-                            + ".filter(time => time.scrollWidth > time.clientWidth).length"));
+            timesOfATwelveHourClockFitTheirColumn(session);
+            theLastDayLeadsOnToTodayAndItsCalendarMovesByYears(session);
+            SlowResponses.theOldDayIsNotShownUnderTheNewDate(session);
         }
     }
 
-    @Test
-    void aDayOfTwoDevicesSaysWhichOneToldTheRun() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/day/2025-05-18")
-                    .byTestId("tellers")
-                    .getByText("New phone")
-                    .waitFor();
-            session.byTestId("story").getByText("recorded by Watch").waitFor();
-            session.byTestId("story").locator("button:has-text('Heart rate')").press("Enter");
-            session.byTestId("entry-card").press("Escape");
-            session.awaitTrue("() => document.activeElement.textContent.includes('Heart rate')");
-            session.page.keyboard().press("ArrowRight");
-            session.awaitTrue("() => document.querySelector('h1').dataset.day === '2025-05-19'");
-            assertEquals(0, session.byTestId("tellers").count());
-        }
+    private static void theLastDayLeadsOnToTodayAndItsCalendarMovesByYears(BrowserSession session) {
+        session.go("#/day/2026-01-10").page.getByLabel("Next day").click();
+        session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
+        session.page.locator("button[title='Choose a date']").click();
+        session.page.getByLabel("Previous year").click();
+        assertThat(session.page.locator(".calendar b")).hasText("January 2025");
+        session.checkPage("day-calendar");
+        session.page.getByLabel("Friday 3 January 2025").click();
+        session.awaitTrue("() => location.hash === '#/day/2025-01-03'");
+        session.page.locator("button[title='Choose a date']").click();
+        session.page.locator(".calendar").getByText("Today").click();
+        session.awaitTrue("() => location.hash === '#/day/2026-01-11'");
+    }
+
+    private static void timesOfATwelveHourClockFitTheirColumn(BrowserSession session) {
+
+        session.go("#/day/2025-05-18")
+                .byTestId("story")
+                .getByText("12:00 am")
+                .first()
+                .waitFor();
+        session.screenshot("day-twelve-hours");
+        assertEquals(
+                0,
+                session.number("() => [...document.querySelectorAll('[data-testid=story] time')]"
+                        + ".filter(time => time.scrollWidth > time.clientWidth).length"));
     }
 
     @Test
-    void aPlaceIsRenamedOnItsDayAndThatIsTakenBack() {
+    void thePagesShowWhatTheSampleHas(@TempDir Path folder) throws IOException {
+        load(Files.writeString(folder.resolve("2025-05-10 Ferry.txt"), "Two tickets"));
         try (BrowserSession session = open(Screen.DESKTOP)) {
-            Locator first = session.go("#/day/2025-06-14")
-                    .byTestId("story")
-                    .locator("li.stay strong")
-                    .first();
-            String name = first.innerText();
-            rename(session, first);
-            session.button("Undo").click();
-            session.byTestId("story").getByText(name).first().waitFor();
-
-            rename(session, first);
-            first.click();
-            session.byTestId("back").click();
-            session.byTestId("story").getByText(name).first().waitFor();
-
-            // The story can change before the message appears whose action the keys run.
-            session.page
-                    .locator(".toast:has-text('Correction undone') button:text('Undo')")
-                    .waitFor();
-            session.page.keyboard().press("Control+z");
-            session.byTestId("story").getByText("Where the cat lives").first().waitFor();
-            session.awaitText("Correction restored");
-            session.page.keyboard().press("Control+z");
-            session.byTestId("story").getByText(name).first().waitFor();
+            aDayOfTwoDevicesSaysWhichOneToldTheRun(session);
+            theSampleFillsTheHealthPageAndARunHasItsOwn(session);
+            settingsSayWhenSearchByMeaningIsDisabled(session);
+            eachCountSaysWhatItCounts(session);
+            aTripAYearAndADayCollectTheirDocumentsPeopleAndHealth(session);
+            aYearIsSavedAsAPicture(session);
+            theLicenceOfEveryLibraryCanBeRead(session);
+            anyModeCanBeChosenAndChangesAreUndoneStepByStep(session);
         }
+    }
+
+    private static void aDayOfTwoDevicesSaysWhichOneToldTheRun(BrowserSession session) {
+        session.go("#/day/2025-05-18")
+                .byTestId("tellers")
+                .getByText("New phone")
+                .waitFor();
+        session.byTestId("story").getByText("recorded by Watch").waitFor();
+        session.byTestId("story").locator("button:has-text('Heart rate')").press("Enter");
+        session.byTestId("entry-card").press("Escape");
+        session.awaitTrue("() => document.activeElement.textContent.includes('Heart rate')");
+        session.page.keyboard().press("ArrowRight");
+        session.awaitTrue("() => document.querySelector('h1').dataset.day === '2025-05-19'");
+        assertEquals(0, session.byTestId("tellers").count());
+    }
+
+    private static void aPlaceIsRenamedOnItsDayAndThatIsTakenBack(BrowserSession session) {
+        Locator first = session.go("#/day/2025-06-14")
+                .byTestId("story")
+                .locator("li.stay strong")
+                .first();
+        String name = first.innerText();
+        rename(session, first);
+        session.button("Undo").click();
+        session.byTestId("story").getByText(name).first().waitFor();
+
+        rename(session, first);
+        first.click();
+        session.byTestId("back").click();
+        session.byTestId("story").getByText(name).first().waitFor();
+
+        // The story can change before the message appears whose action the keys run.
+        session.page
+                .locator(".toast:has-text('Correction undone') button:text('Undo')")
+                .waitFor();
+        session.page.keyboard().press("Control+z");
+        session.byTestId("story").getByText("Where the cat lives").first().waitFor();
+        session.awaitText("Correction restored");
+        session.page.keyboard().press("Control+z");
+        session.byTestId("story").getByText(name).first().waitFor();
     }
 
     private static void changeMode(BrowserSession session, Locator move, String mode) {
@@ -201,76 +227,56 @@ class PagesIT extends BrowserTestCase {
         session.awaitText("Travel mode changed: " + mode);
     }
 
-    @Test
-    void anyModeCanBeChosenAndChangesAreUndoneStepByStep() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            Locator story = session.go("#/day/2025-06-14").byTestId("story");
-            Locator moves = story.locator("li.move > button");
-            List<String> before = moves.allInnerTexts();
-            changeMode(session, moves.first(), "Cable car");
-            changeMode(session, moves.last(), "Taxi");
-            assertThat(moves.first()).containsText("Cable car");
-            session.page.keyboard().press("Control+z");
-            assertThat(story).not().containsText("Taxi");
-            assertThat(session.page.getByText("Travel mode changed: Taxi")).hasCount(0);
-            assertThat(moves.first()).containsText("Cable car");
-            session.page.keyboard().press("Control+z");
-            assertThat(story).not().containsText("Cable car");
-            assertEquals(before, moves.allInnerTexts());
-            session.page.keyboard().press("Control+z");
-            session.awaitText("Nothing to undo");
-        }
+    private static void anyModeCanBeChosenAndChangesAreUndoneStepByStep(BrowserSession session) {
+        Locator story = session.go("#/day/2025-06-14").byTestId("story");
+        Locator moves = story.locator("li.move > button");
+        List<String> before = moves.allInnerTexts();
+        changeMode(session, moves.first(), "Cable car");
+        changeMode(session, moves.last(), "Taxi");
+        assertThat(moves.first()).containsText("Cable car");
+        session.page.keyboard().press("Control+z");
+        assertThat(story).not().containsText("Taxi");
+        assertThat(session.page.getByText("Travel mode changed: Taxi")).hasCount(0);
+        assertThat(moves.first()).containsText("Cable car");
+        session.page.keyboard().press("Control+z");
+        assertThat(story).not().containsText("Cable car");
+        assertEquals(before, moves.allInnerTexts());
+        session.page.keyboard().press("Control+z");
+        session.awaitText("Nothing to undo");
     }
 
-    @Test
-    void theMapZoomsToASelectedStayWhoseTimesCanBeTyped() {
-        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
-            Locator stay = session.go("#/day/2025-06-14")
-                    .byTestId("story")
-                    .locator("li.stay strong")
-                    .nth(1);
-            session.awaitTrue("() => window.lakeMap?.getZoom() < 15");
-            stay.click();
-            session.awaitTrue("() => lakeMap.getZoom() > 15");
-            session.page.getByRole(AriaRole.MENUITEM).getByText("Edit times").click();
-            Locator fields = session.byTestId("actions").locator("input[type=time]");
-            LocalTime start = LocalTime.parse(fields.first().inputValue());
-            fields.last().fill(start.minusMinutes(1).toString());
-            session.awaitText("The end must be after the start.");
-            assertThat(session.byTestId("do")).isDisabled();
-            fields.last().fill(start.plusMinutes(11).toString());
-            session.assertAccessible();
-            session.byTestId("do").click();
-            assertThat(session.byTestId("story"))
-                    .containsText(start.plusMinutes(11).toString());
-            session.awaitTrue("() => lakeMap.getZoom() < 15");
-            session.button("Undo").click();
-            session.awaitText("Correction undone");
-        }
+    private static void theMapZoomsToASelectedStayWhoseTimesCanBeTyped(BrowserSession session) {
+        Locator stay = session.go("#/day/2025-06-14")
+                .byTestId("story")
+                .locator("li.stay strong")
+                .nth(1);
+        session.awaitTrue("() => window.lakeMap?.getZoom() < 15");
+        stay.click();
+        session.awaitTrue("() => lakeMap.getZoom() > 15");
+        session.page.getByRole(AriaRole.MENUITEM).getByText("Edit times").click();
+        Locator fields = session.byTestId("actions").locator("input[type=time]");
+        LocalTime start = LocalTime.parse(fields.first().inputValue());
+        fields.last().fill(start.minusMinutes(1).toString());
+        session.awaitText("The end must be after the start.");
+        assertThat(session.byTestId("do")).isDisabled();
+        fields.last().fill(start.plusMinutes(11).toString());
+        session.assertAccessible();
+        session.byTestId("do").click();
+        assertThat(session.byTestId("story")).containsText(start.plusMinutes(11).toString());
+        session.awaitTrue("() => lakeMap.getZoom() < 15");
+        session.page.keyboard().press("Control+z"); // The button may be gone before the map has zoomed out.
+        session.awaitText("Correction undone");
     }
 
-    @Test
-    void theSampleFillsTheHealthPageAndARunHasItsOwn() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            assertThat(session.go("#/vitals").page.locator(".uplot")).hasCount(4);
-            assertThat(session.byTestId("summary").getByText("the month before"))
-                    .hasCount(4);
-            session.byTestId("night").getByText("REM").waitFor();
-            session.byTestId("workouts").locator("a").first().click();
-            assertThat(session.page.getByTestId("curve")).hasCount(3);
-            assertThat(session.byTestId("splits").locator("tbody tr").first()).containsText("/mi");
-            assertThat(session.awaitIdle().byTestId("simple-map")).isVisible();
-            session.assertAccessible();
-        }
-    }
-
-    @Test
-    void everyStatusReportIsGermanOnAGermanPage() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.page.addInitScript("localStorage.setItem('lake-look', '{\"language\":\"de\"}')");
-            session.go("#/status").awaitText("Bereit für Importe.");
-            assertEquals(List.of(), session.byTestId("original").allTextContents());
-        }
+    private static void theSampleFillsTheHealthPageAndARunHasItsOwn(BrowserSession session) {
+        assertThat(session.go("#/vitals").page.locator(".uplot")).hasCount(4);
+        assertThat(session.byTestId("summary").getByText("the month before")).hasCount(4);
+        session.byTestId("night").getByText("REM").waitFor();
+        session.byTestId("workouts").locator("a").first().click();
+        assertThat(session.page.getByTestId("curve")).hasCount(3);
+        assertThat(session.byTestId("splits").locator("tbody tr").first()).containsText("/mi");
+        assertThat(session.awaitIdle().byTestId("simple-map")).isVisible();
+        session.assertAccessible();
     }
 
     private static void rename(BrowserSession session, Locator stay) {
@@ -282,156 +288,119 @@ class PagesIT extends BrowserTestCase {
         session.byTestId("story").getByText("Where the cat lives").first().waitFor();
     }
 
-    @Test
-    void settingsSayWhenSearchByMeaningIsDisabled() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/settings").awaitText("Search by meaning is turned off on this server");
-            assertEquals(
-                    0,
-                    session.byTestId("search-meaning")
-                            .getByRole(AriaRole.SWITCH)
-                            .count());
+    private static void settingsSayWhenSearchByMeaningIsDisabled(BrowserSession session) {
+        session.go("#/settings").awaitText("Search by meaning is turned off on this server");
+        assertEquals(
+                0, session.byTestId("search-meaning").getByRole(AriaRole.SWITCH).count());
+    }
+
+    private static void theMapShowsWaysOrTheDaysOnWhichOnePassed(BrowserSession session) {
+        session.go("#/map@5.13,52.08,13");
+        session.awaitTrue(WAYS.formatted("tiles"));
+        session.byTestId("days").click();
+        session.awaitText("Days you were here");
+        session.awaitIdle();
+        session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['days']}).length > 50");
+    }
+
+    private static void aPlaceShowsNoFlightsAndATripLabelsEachTownOnAPhone(BrowserSession session) {
+        session.showOn(Screen.PHONE);
+        session.go("#/trip/2025-05-09");
+        session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['disc-name']}).length === 2");
+        session.go("#/places").byTestId("place").click();
+        session.awaitTrue("() => location.hash.startsWith('#/place/')");
+        session.awaitIdle().awaitTrue("() => lakeMap.getStyle()?.sources.tiles?.tiles[0].includes('place=')");
+        assertEquals(false, session.page.evaluate("() => !!lakeMap.getLayer('tile-plane')"));
+        session.awaitTrue(PLACE_IS_ABOVE_THE_SHEET);
+    }
+
+    private static void eachCountSaysWhatItCounts(BrowserSession session) {
+        session.go("#/life").awaitText("towns slept in");
+        session.go("#/places").awaitText("towns visited");
+        session.go("#/settings/data").awaitText("Location records");
+    }
+
+    private static void whatIsTypedIntoTheBarIsFoundWithoutTheMouse(BrowserSession session) {
+        session.go("#/life").page.keyboard().press("/");
+        session.page.keyboard().type("14 june 2025");
+        session.byTestId("find").getByText("14 June 2025").waitFor();
+        session.page.keyboard().press("ArrowDown");
+        session.page.keyboard().press("Enter");
+        session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
+    }
+
+    private static void aTripAYearAndADayCollectTheirDocumentsPeopleAndHealth(BrowserSession session) {
+        session.go("#/trip/2025-05-09")
+                .byTestId("period-documents")
+                .getByText("Ferry")
+                .click();
+        assertThat(session.byTestId("document-day")).hasAttribute("href", "#/day/2025-05-10");
+        assertThat(session.byTestId("period-health")).containsText("Average of 10 nights");
+        assertThat(session.go("#/years/2025").byTestId("period-health")).containsText("Running");
+        assertThat(session.byTestId("period-films")).containsText("106 viewings");
+        assertThat(session.byTestId("period-notes")).containsText("notes");
+        assertThat(session.byTestId("period-people")).containsText("Noor Visser");
+        session.go("#/day/2025-12-01")
+                .byTestId("period-people")
+                .getByText("Noor Visser")
+                .click();
+        assertThat(session.page.locator("h1")).hasText("Noor Visser");
+    }
+
+    private static void aYearIsSavedAsAPicture(BrowserSession session) throws IOException {
+        session.go("#/years/2025");
+        Download picture = session.page.waitForDownload(
+                () -> session.button("Save as image").click());
+        assertEquals("2025.png", picture.suggestedFilename());
+        assertTrue(Files.size(picture.path()) > 50_000);
+    }
+
+    private static void aStreetMapThatIsDroppedIsOnTheMapUntilItIsRemoved(BrowserSession session) {
+        session.drop(STREETS);
+        session.awaitText("added to the map");
+        session.go("#/settings").button("Remove: town-protomaps.pmtiles").click();
+        session.awaitText(".pmtiles removed");
+    }
+
+    private static void theLicenceOfEveryLibraryCanBeRead(BrowserSession session) {
+        session.go("#/about");
+        Locator licences = session.byTestId("licences");
+        licences.locator("summary").first().click();
+        for (String library : List.of("vertx-core", "postgresql", "maplibre-gl")) {
+            Locator summary = licences.locator("li summary")
+                    .filter(new Locator.FilterOptions().setHasText(library))
+                    .first();
+            summary.click();
+            String text = summary.locator("xpath=..").locator("pre").first().innerText();
+            assertTrue(text.length() > 500, library);
         }
     }
 
-    @Test
-    void theMapShowsWaysOrTheDaysOnWhichOnePassed() {
-        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
-            session.go("#/map@5.13,52.08,13");
-            session.awaitTrue(WAYS.formatted("tiles"));
-            session.byTestId("days").click();
-            session.awaitText("Days you were here");
-            session.awaitIdle();
-            session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['days']}).length > 50");
-        }
+    private static void everythingCanBeDoneWithKeys(BrowserSession session) {
+        session.go("").page.keyboard().press("Tab");
+        assertEquals("Skip to content", session.page.evaluate("() => document.activeElement.textContent"));
+        session.page.keyboard().press("Enter");
+        assertEquals("main", session.page.evaluate("() => document.activeElement.id"));
+        session.page.keyboard().press("?");
+        session.page.getByRole(AriaRole.DIALOG).waitFor();
+        session.page.keyboard().press("Escape");
+        session.byTestId("ribbon").focus();
+        String told = session.byTestId("told").innerText();
+        session.page.keyboard().press("ArrowLeft");
+        assertNotEquals(told, session.byTestId("told").innerText());
+        session.page.keyboard().press("Enter");
+        session.awaitTrue("() => location.hash.startsWith('#/day/2025-')");
+        session.page.keyboard().press("g");
+        session.page.keyboard().press("a");
+        session.awaitTrue("() => location.hash === '#/add'");
     }
 
     @Test
-    void aPlaceShowsNoFlightsAndATripLabelsEachTownOnAPhone() {
-        try (BrowserSession session = openWithWebGl(Screen.PHONE)) {
-            session.go("#/trip/2025-05-09");
-            session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['disc-name']}).length === 2");
-            session.go("#/places").byTestId("place").click();
-            session.awaitTrue("() => location.hash.startsWith('#/place/')");
-            session.awaitIdle().awaitTrue("() => lakeMap.getStyle()?.sources.tiles?.tiles[0].includes('place=')");
-            assertEquals(false, session.page.evaluate("() => !!lakeMap.getLayer('tile-plane')"));
-            session.awaitTrue(PLACE_IS_ABOVE_THE_SHEET);
-        }
-    }
-
-    @Test
-    void eachCountSaysWhatItCounts() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/life").awaitText("towns slept in");
-            session.go("#/places").awaitText("towns visited");
-            session.go("#/settings/data").awaitText("Location records");
-        }
-    }
-
-    @Test
-    void whatIsTypedIntoTheBarIsFoundWithoutTheMouse() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("").page.keyboard().press("/");
-            session.page.keyboard().type("14 june 2025");
-            session.byTestId("find").getByText("14 June 2025").waitFor();
-            session.page.keyboard().press("ArrowDown");
-            session.page.keyboard().press("Enter");
-            session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
-        }
-    }
-
-    @Test
-    void aTripAYearAndADayCollectTheirDocumentsPeopleAndHealth(@TempDir Path folder) throws IOException {
-        load(Files.writeString(folder.resolve("2025-05-10 Ferry.txt"), "Two tickets"));
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/trip/2025-05-09")
-                    .byTestId("period-documents")
-                    .getByText("Ferry")
-                    .click();
-            assertThat(session.byTestId("document-day")).hasAttribute("href", "#/day/2025-05-10");
-            assertThat(session.byTestId("period-health")).containsText("Average of 10 nights");
-            assertThat(session.go("#/years/2025").byTestId("period-health")).containsText("Running");
-            assertThat(session.byTestId("period-films")).containsText("106 viewings");
-            assertThat(session.byTestId("period-notes")).containsText("notes");
-            assertThat(session.byTestId("period-people")).containsText("Noor Visser");
-            session.go("#/day/2025-12-01")
-                    .byTestId("period-people")
-                    .getByText("Noor Visser")
-                    .click();
-            assertThat(session.page.locator("h1")).hasText("Noor Visser");
-        }
-    }
-
-    @Test
-    void aYearIsSavedAsAPicture() throws IOException {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/years/2025");
-            Download picture = session.page.waitForDownload(
-                    () -> session.button("Save as image").click());
-            assertEquals("2025.png", picture.suggestedFilename());
-            assertTrue(Files.size(picture.path()) > 50_000);
-        }
-    }
-
-    @Test
-    void aStreetMapThatIsDroppedIsOnTheMapUntilItIsRemoved() {
-        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
-            session.go("#/life").drop(STREETS);
-            session.awaitText("added to the map");
-            session.go("#/settings").button("Remove: town-protomaps.pmtiles").click();
-            session.awaitText(".pmtiles removed");
-        }
-    }
-
-    @Test
-    void theLicenceOfEveryLibraryCanBeRead() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("#/about");
-            Locator licences = session.byTestId("licences");
-            licences.locator("summary").first().click();
-            for (String library : List.of("vertx-core", "postgresql", "maplibre-gl")) {
-                Locator summary = licences.locator("li summary")
-                        .filter(new Locator.FilterOptions().setHasText(library))
-                        .first();
-                summary.click();
-                String text = summary.locator("xpath=..").locator("pre").first().innerText();
-                assertTrue(text.length() > 500, library);
-            }
-        }
-    }
-
-    @Test
-    void theThemeIsOneKeyAwayAndStays() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            Locator page = session.go("").page.locator("html");
-            assertEquals("dark", page.getAttribute("data-theme"));
-            session.page.keyboard().press("t");
-            assertEquals("light", page.getAttribute("data-theme"));
-            session.page.reload();
-            session.awaitIdle();
-            assertEquals("light", page.getAttribute("data-theme"));
-        }
-    }
-
-    @Test
-    void everythingCanBeDoneWithKeys() {
-        try (BrowserSession session = open(Screen.DESKTOP)) {
-            session.go("").page.keyboard().press("Tab");
-            assertEquals("Skip to content", session.page.evaluate("() => document.activeElement.textContent"));
-            session.page.keyboard().press("Enter");
-            assertEquals("main", session.page.evaluate("() => document.activeElement.id"));
-            session.page.keyboard().press("?");
-            session.page.getByRole(AriaRole.DIALOG).waitFor();
-            session.page.keyboard().press("Escape");
-            session.byTestId("ribbon").focus();
-            String told = session.byTestId("told").innerText();
-            session.page.keyboard().press("ArrowLeft");
-            assertNotEquals(told, session.byTestId("told").innerText());
-            session.page.keyboard().press("Enter");
-            session.awaitTrue("() => location.hash.startsWith('#/day/2025-')");
-            session.page.keyboard().press("g");
-            session.page.keyboard().press("a");
-            session.awaitTrue("() => location.hash === '#/add'");
+    void aMapSaysWhenItsTilesFailOrAreLate() {
+        try (BrowserSession session =
+                openWithWebGl(Screen.DESKTOP).expecting("500").expecting("503")) {
+            SlowResponses.theErrorOfAMapEndsWithItsPage(session, lake.url());
+            SlowResponses.aMapSaysThatItIsLoadingAndRetriesWhileTheServerIsBusy(session, lake.url());
         }
     }
 

@@ -89,8 +89,15 @@ class TodayIT extends BrowserTestCase {
     }
 
     @Test
-    void theNextAppointmentIsShownAndOpensInOneClick() {
-        BrowserSession session = start(Screen.DESKTOP);
+    void theStartPageLeadsToAppointmentsAndSources() {
+        try (BrowserSession session = start(Screen.DESKTOP)) {
+            theNextAppointmentIsShownAndOpensInOneClick(session);
+            oldDataIsShownAndASourceIsEndedByKeyboard(session);
+            theUserChoosesLifeAsTheStartPageAndTodayIsOneClickAway(session);
+        }
+    }
+
+    private static void theNextAppointmentIsShownAndOpensInOneClick(BrowserSession session) {
         Locator next = session.byTestId("next-appointments").locator("li").first();
         assertThat(next).containsText(Pattern.compile("^<b>Vet</b> 11 Jan 2026, 15:30"));
         assertThat(session.byTestId("today")).containsText("Breakfast with Ida");
@@ -100,11 +107,11 @@ class TodayIT extends BrowserTestCase {
         session.checkPage("today-desktop");
         next.click();
         assertThat(session.page.getByRole(AriaRole.DIALOG)).containsText("<b>Vet</b>");
+        session.page.keyboard().press("Escape");
     }
 
-    @Test
-    void oldDataIsShownAndASourceIsEndedByKeyboard() {
-        BrowserSession session = start(Screen.DESKTOP.light());
+    private static void oldDataIsShownAndASourceIsEndedByKeyboard(BrowserSession session) {
+        session.go("#/today").showOn(Screen.DESKTOP.light());
         Locator timeline = session.byTestId("old-sources").getByText("Google Timeline");
         assertThat(timeline.locator("xpath=ancestor::a")).containsText("Last record on 10 Jan 2026");
         timeline.click();
@@ -123,22 +130,25 @@ class TodayIT extends BrowserTestCase {
     }
 
     @Test
-    void bothPagesFitAPhoneInGerman() {
-        for (Screen screen : List.of(Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession session = open(screen)) {
-                session.page.addInitScript("localStorage.setItem('lake-look', '{\"language\":\"de\"}')");
-                for (String address : List.of("today", "sources/google.timeline")) {
-                    session.go("#/" + address).checkPage(address.split("/", -1)[0] + "-phone-" + screen.scheme());
+    void bothPagesFitAPhoneInGermanAndEveryStatusReportIsTranslated() {
+        try (BrowserSession session = open(Screen.PHONE)) {
+            session.page.addInitScript("localStorage.setItem('lake-look', '{\"language\":\"de\"}')");
+            for (String address : List.of("today", "sources/google.timeline")) {
+                session.go("#/" + address);
+                for (Screen screen : List.of(Screen.PHONE, Screen.PHONE.dark())) {
+                    session.showOn(screen).checkPage(address.split("/", -1)[0] + "-phone-" + screen.scheme());
                     assertEquals(0, session.number("() => document.querySelector('.page').scrollWidth - innerWidth"));
                 }
-                assertThat(session.page.locator("h1")).containsText("neue Daten");
             }
+            assertThat(session.page.locator("h1")).containsText("neue Daten");
+
+            session.go("#/status").awaitText("Bereit für Importe.");
+            assertEquals(List.of(), session.byTestId("original").allTextContents());
         }
     }
 
-    @Test
-    void theUserChoosesLifeAsTheStartPageAndTodayIsOneClickAway() {
-        BrowserSession session = open(Screen.DESKTOP).go("#/settings");
+    private static void theUserChoosesLifeAsTheStartPageAndTodayIsOneClickAway(BrowserSession session) {
+        session.go("#/settings");
         session.page.getByRole(AriaRole.RADIOGROUP).getByText("Life").click();
         session.page.navigate("about:blank");
         assertThat(session.go("").byTestId("ribbon")).isVisible();

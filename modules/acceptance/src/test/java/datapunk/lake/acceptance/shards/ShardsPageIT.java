@@ -72,13 +72,11 @@ class ShardsPageIT extends ShardedBrowserTestCase {
 
             lakes.setStrategy(
                     "{'kind':'range','ranges':[{'shard':'main','from':1,'to':500},{'shard':'eu','from':501}]}");
-            session.page.reload();
-            session.awaitText("Accounts 1 to 500");
+            session.go("#/about").go("#/cluster").awaitText("Accounts 1 to 500");
             session.awaitText("Accounts from 501");
 
             lakes.setStrategy(REGIONS);
-            session.page.reload();
-            session.awaitText("France, Germany");
+            session.go("#/about").go("#/cluster").awaitText("France, Germany");
             session.awaitText("United Kingdom, 1 polygon");
             session.page.locator("[aria-busy=false] canvas[data-discs='3']").waitFor();
             assertThat(session.page.locator("path[data-shard=main]")).isVisible();
