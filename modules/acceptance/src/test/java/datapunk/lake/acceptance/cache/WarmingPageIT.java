@@ -23,7 +23,7 @@ class WarmingPageIT extends BrowserTestCase {
 
     @Test
     void tilesStateTheirGenerationAndTheNextDayOfATripIsPredictedWithItsMap() {
-        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
+        try (BrowserSession session = openWithCoarseWebGl(Screen.DESKTOP)) {
             var tiles = new ConcurrentLinkedQueue<Request>();
             session.go("#/status").page.onRequest(request -> {
                 if (request.url().contains("/api/ways/")) {
