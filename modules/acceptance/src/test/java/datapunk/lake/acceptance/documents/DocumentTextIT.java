@@ -24,6 +24,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -267,7 +268,10 @@ final class DocumentTextIT {
         String lock = "/Encrypt<</Filter/Standard/V 1/R 2/P -1/O(%1$s)/U(%1$s)>>/Root".formatted("x".repeat(32));
         byte[] encrypted =
                 new String(INVOICE, ISO_8859_1).replace("/Root", lock).getBytes(ISO_8859_1);
-        Path huge = write("too-large.pdf", PdfWriter.write("Atlas"));
+        Path huge = write("too-large.pdf", INVOICE);
+        try (var file = new RandomAccessFile(huge.toFile(), "rw")) {
+            file.setLength(257 << 20);
+        }
         load(
                 write("encrypted.pdf", encrypted),
                 write("damaged.pdf", Arrays.copyOf(INVOICE, 90)),
@@ -275,13 +279,6 @@ final class DocumentTextIT {
                 write("needs-ocr.pdf", PdfWriter.write("")),
                 write("ready.pdf", INVOICE),
                 write("ready.txt", "Re: 0417 and 2019".getBytes(UTF_8)));
-
-        // A file of this size takes long to import. The row is found by the size that the import has recorded.
-        lake.database()
-                .execute("update document_text set bytes = 257 << 20, state = 'PENDING', text = null where bytes = "
-                        + Files.size(huge));
-        http.post("/api/media/scan", JsonObject.of());
-        lake.settle();
 
         List<JsonObject> all = list("");
         assertEquals(6, all.size());
