@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionLocks {
     private static final Logger LOG = Logger.getLogger(SessionLocks.class.getName());
-    private static final int CHECK_SECONDS = 5;
+
+    /** A check that times out ends the connection with all its locks, so a server that is only busy must pass it. */
+    private static final int CHECK_SECONDS = 60;
 
     /** A lock that is held. */
     public interface Lock extends AutoCloseable {
